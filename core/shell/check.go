@@ -87,8 +87,7 @@ func (k checker) meaning(c *command, m meant, piped bool) {
 	case m.kind == texted && text != open:
 		p, err := Vars(nil).read(text, piped)
 		if e := mistake(err); e != nil {
-			k.r.fail(c.at, "In the script for %s: %v", m.argv[0], e.Mistake.Problem())
-			k.r.err.NotSimulated = e.NotSimulated
+			k.r.objectWith(c.at, msg.New("In the script for %s: %v", m.argv[0], e.Mistake.Problem()), e.NotSimulated)
 			return
 		}
 		k.r.notes = append(k.r.notes, p.Remarks...)

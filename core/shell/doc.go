@@ -3,6 +3,7 @@
 //   - Read reads text into a Program: words with their quotes, variables and command substitutions, pipes, lists,
 //     here-documents. What of a shell it does not carry out is refused by name, with what to do instead, before
 //     anything has happened.
+//   - OutlineOf describes any text with the same reader, whether or not it can be run.
 //   - A Session is a program that is being carried out, with its variables. Next returns what it has printed and which
 //     command it wants carried out next; Answer gives it what that command printed. Nobody is called, so that a command
 //     can take its time: simulated time.
@@ -16,7 +17,8 @@
 // The package does not know what etcdctl does with its arguments (core/script) or what it prints (core/ctl).
 //
 // Reading order: syntax.go, line.go, scan.go, read.go, word.go, brace.go and flow.go (the grammar; flow.go has loops
-// and if whole), notation.go and prose.go (what people paste beside it), check.go and refuse.go (what is refused);
+// and if whole), notation.go and prose.go (what people paste beside it), check.go, refuse.go and unsimulated.go
+// (what is refused), outline.go;
 // session.go, carrier.go, expand.go, wanted.go, command.go (which command is meant: sudo, environments), container.go
 // and ps.go (kubectl exec, docker, crictl), host.go, fileops.go and ls.go (files), service.go (systemctl, etcd),
 // machine.go, builtin.go, options.go, printf.go, test.go, loop.go,

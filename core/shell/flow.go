@@ -47,7 +47,7 @@ func (r *reader) flow(c *command, word string) {
 	}
 	switch word {
 	case "for":
-		r.each(f)
+		r.each(c)
 		add(&f.bodies, "done")
 	case "if":
 		for end := "elif"; end == "elif"; {
@@ -64,22 +64,22 @@ func (r *reader) flow(c *command, word string) {
 }
 
 // each reads the head of a for: NAME in WORD …, and do.
-func (r *reader) each(f *flow) {
+func (r *reader) each(c *command) {
+	f := c.flow
 	r.blanks()
 	start := r.pos
 	if r.at("((") {
 		r.refuse(start, msg.Raw("for ((…))"), msg.Mark("Use: for i in {1..5}"))
-		return
+		r.skipBalanced('(', ')')
 	}
 	name, _ := r.until(ends).fixed()
 	f.name = name
 	if r.blanks(); !isName(name) || r.closed("in") == "" {
 		r.refuse(start, msg.New("this form of for"), msg.Mark("Use: for NAME in VALUE …; do … done"))
-		return
 	}
-	r.pos += len("in")
+	r.take("in")
 	for r.blanks(); r.pos < len(r.text) && strings.IndexByte("\n;&|<>()", r.text[r.pos]) < 0; r.blanks() {
-		f.list = append(f.list, r.braces(r.word())...)
+		f.list = append(f.list, r.braces(r.wordOf(c))...)
 	}
 	if r.at(";") {
 		r.pos++

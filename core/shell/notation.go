@@ -151,11 +151,11 @@ func (r *reader) typography() {
 			}
 			switch t.meant {
 			case "":
-				r.fail(r.pos+i, "This is an invisible character, %U. Delete it, or quote the word to keep it.", c)
+				r.object(r.pos+i, "This is an invisible character, %U. Delete it, or quote the word to keep it.", c)
 			case " ":
-				r.fail(r.pos+i, "This is a non-breaking space. Retype it as an ordinary space, or quote the word to keep it.")
+				r.object(r.pos+i, "This is a non-breaking space. Retype it as an ordinary space, or quote the word to keep it.")
 			default:
-				r.fail(r.pos+i, "%s is a typographic character, probably from a word processor. Retype it as %s, or quote the "+
+				r.object(r.pos+i, "%s is a typographic character, probably from a word processor. Retype it as %s, or quote the "+
 					"word to keep it.", script.Word(t.is), t.meant)
 			}
 			return

@@ -14,9 +14,9 @@ func (r *reader) notACommand(first string) {
 	switch refusal := absent(first); {
 	case r.vars.hasAlias(first):
 	case isManifestLine(first):
-		r.fail(r.pos, manifestMistake)
+		r.object(r.pos, manifestMistake)
 	case first == "PUT" || first == "GET" || first == "DELETE" || first == "WATCH":
-		r.fail(r.pos, "%s is a request, not a command. To send it, run: %s", first, requestCommand(line))
+		r.object(r.pos, "%s is a request, not a command. To send it, run: %s", first, requestCommand(line))
 	case refusal != nil && first != "find" && first != "exec":
 		r.refuse(r.pos, msg.Raw(refusal.What), refusal.Instead)
 	}

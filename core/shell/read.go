@@ -63,6 +63,18 @@ func (vs Vars) read(text string, fed bool) (*Program, error) {
 	clean, notes := notation(text)
 	r := &reader{text: clean, notes: notes, vars: vs}
 	r.strange()
+	items := r.all()
+	if r.problem() == nil {
+		checker{r}.items(items, fed)
+	}
+	if r.problem() != nil {
+		return nil, r.problem()
+	}
+	return &Program{Notes: msg.Strings(r.notes), Remarks: r.notes, items: items, text: clean, vars: r.vars}, nil
+}
+
+// all reads the whole text.
+func (r *reader) all() []item {
 	items := r.list("")
 	if len(r.docs) > 0 {
 		r.unfinished(r.docs[0].at, "The here-document is not closed. End it with a line that has only %s.", r.docs[0].end)
@@ -70,13 +82,7 @@ func (vs Vars) read(text string, fed bool) (*Program, error) {
 	if r.err == nil && r.pos < len(r.text) {
 		r.fail(r.pos, "Unexpected %q. If it is text, quote it.", r.text[r.pos:r.pos+1])
 	}
-	if r.err == nil {
-		checker{r}.items(items, fed)
-	}
-	if r.err != nil {
-		return nil, r.err
-	}
-	return &Program{Notes: msg.Strings(r.notes), Remarks: r.notes, items: items, text: clean, vars: r.vars}, nil
+	return items
 }
 
 // list reads items up to the end, or one of the closing marks: ")", "}" or "elif else fi".
@@ -87,7 +93,7 @@ func (r *reader) list(closing string) []item {
 	var list []item
 	for r.lines(); r.pos < len(r.text) && r.closed(closing) == ""; r.lines() {
 		list = append(list, r.item())
-		if r.take(";") && r.at(";") {
+		if r.closed(closing) == "" && r.take(";") && r.at(";") {
 			r.fail(r.pos, "Unexpected ;;. Use a single semicolon.")
 		}
 	}
@@ -95,13 +101,13 @@ func (r *reader) list(closing string) []item {
 	return list
 }
 
-// closed returns which of the marks that can end a list stands here. All but ) are words: they end one only if they
+// closed returns which of the marks that can end a list stands here. All but ) and ;; are words: they end one only if they
 // stand alone.
 func (r *reader) closed(closing string) string {
 	rest := r.rest()
 	for word := range strings.FieldsSeq(closing) {
 		behind, ok := strings.CutPrefix(rest, word)
-		if ok && (word == ")" || behind == "" || strings.IndexByte(ends, behind[0]) >= 0) {
+		if ok && (word == ")" || word == ";;" || behind == "" || strings.IndexByte(ends, behind[0]) >= 0) {
 			return word
 		}
 	}
@@ -167,6 +173,7 @@ func (r *reader) pipeline() pipeline {
 		mark := r.pos
 		if r.pos++; r.at("&") {
 			r.refuse(mark, msg.Raw("|&"), msg.Mark("Use: 2>&1 |"))
+			r.pos++
 		}
 		r.goesOn(mark)
 	}
@@ -175,8 +182,13 @@ func (r *reader) pipeline() pipeline {
 // raw reads a command of the language whose own marks mean something else to a shell: split n1 | n2, cut n1 > n2.
 func (r *reader) raw() (c command, ok bool) {
 	rest := r.rest()
+	starts := func(name string) bool { return strings.HasPrefix(rest, name) }
+	names := []string{"split", "cut", "mend", "latency"}
+	if !slices.ContainsFunc(names, starts) { // Splitting the whole text for every command would be slow.
+		return c, false
+	}
 	list := strings.Fields(rest)
-	if len(list) < 2 || !slices.Contains([]string{"split", "cut", "mend", "latency"}, list[0]) || list[1][0] == '-' {
+	if len(list) < 2 || !slices.Contains(names, list[0]) || list[1][0] == '-' {
 		return c, false
 	}
 	n := strings.IndexAny(rest, "\n;&#)")
@@ -187,10 +199,15 @@ func (r *reader) raw() (c command, ok bool) {
 	if _, err := script.Parse(c.raw); err != nil {
 		var e *script.Error
 		if errors.As(err, &e) {
-			r.failWith(min(r.pos+e.Col-1, len(r.text)), e.Problem())
+			r.objectWith(min(r.pos+e.Col-1, len(r.text)), e.Problem(), false)
 		}
 	}
-	r.pos = min(r.pos+n, len(r.text))
+	for field := range strings.FieldsSeq(c.raw) {
+		start := r.pos + strings.Index(r.text[r.pos:], field)
+		r.pos = start + len(field)
+		c.written = append(c.written, spelled{r.since(start), word{{text: field}}})
+	}
+	r.pos = c.at + n
 	return c, true
 }
 
@@ -215,14 +232,23 @@ func (r *reader) command() command {
 			r.brackets(&c)
 			return c
 		case r.at("("):
-			r.parenthesis(&c)
-			return c
+			if r.parenthesis(&c) {
+				return c
+			}
 		case len(c.words) > 0 && c.isBare():
-			c.words = append(c.words, r.word())
+			c.words = append(c.words, r.wordOf(&c))
 		default:
-			c.words = append(c.words, r.braces(r.word())...)
+			c.words = append(c.words, r.braces(r.wordOf(&c))...)
 		}
 	}
+}
+
+// wordOf reads a word, and keeps it in the command as it is written.
+func (r *reader) wordOf(c *command) word {
+	start := r.pos
+	w := r.word()
+	c.written = append(c.written, spelled{r.since(start), w})
+	return w
 }
 
 // isBare reports whether the command is written in the script language, whose words have no braces to expand.
@@ -257,19 +283,25 @@ func (r *reader) brackets(c *command) {
 	}
 }
 
-// parenthesis refuses one that stands behind a word.
-func (r *reader) parenthesis(c *command) {
+// parenthesis refuses one that stands behind a word. It reports whether that ends the command.
+func (r *reader) parenthesis(c *command) bool {
 	switch {
 	case len(c.words) == 1 && len(c.assigns) == 0 && strings.HasPrefix(strings.TrimLeft(r.text[r.pos+1:], " "), ")"):
 		r.refuse(c.at, msg.New("defining a function"), msg.Mark("Paste the function's commands where it is called."))
+		r.function(c, c.words[0])
+		return true
 	case slices.ContainsFunc(c.words, func(w word) bool { text, _ := w.fixed(); return text == "=~" }):
 		r.refuse(c.at, msg.New("[[ … ]] with a pattern"), msg.Mark("Use: COMMAND | grep -q PATTERN"))
 	case len(c.words) == 0:
 		r.refuse(r.pos, msg.New("a list in parentheses"), msg.Mark("Put the values in one quoted string."))
 	default:
-		r.fail(r.pos,
+		r.object(r.pos,
 			"Unexpected parenthesis. If you copied a choice such as (A|B) from a manual, pick one. If it is text, quote it.")
 	}
+	start := r.pos
+	r.skipBalanced('(', ')')
+	c.written = append(c.written, spelled{r.since(start), word{{text: r.text[start:r.pos]}}})
+	return false
 }
 
 // assignment reads NAME=VALUE in front of a command.
@@ -282,15 +314,18 @@ func (r *reader) assignment(c *command) bool {
 	if len(c.words) > 0 || n == 0 || !strings.HasPrefix(rest[n:], "=") {
 		return false
 	}
+	start := r.pos
 	r.pos += n + 1
 	a := assign{name: rest[:n]}
 	if r.at("(") {
 		r.refuse(r.pos, msg.New("an array"), msg.Mark("Put the values in one quoted string."))
+		r.skipBalanced('(', ')')
 	}
 	if r.pos < len(r.text) && strings.IndexByte(" \t\n;&|)", r.text[r.pos]) < 0 {
 		a.value = r.word()
 	}
 	c.assigns = append(c.assigns, a)
+	c.written = append(c.written, spelled{r.since(start), append(word{{text: a.name + "="}}, a.value...)})
 	return true
 }
 
@@ -324,7 +359,6 @@ func (r *reader) redirect(c *command) bool {
 	mark := r.pos
 	if d.fd > 2 {
 		r.refuse(mark, msg.New("file descriptor %d", d.fd), msg.Mark("Use standard output or standard error."))
-		return true
 	}
 	r.pos = len(r.text) - len(rest) + len(d.op)
 	if d.fd < 0 && d.op[0] != '<' {
@@ -339,9 +373,10 @@ func (r *reader) redirected(c *command, d redirect, mark int, both bool) {
 	switch d.op {
 	case "<&", "<>", ">|":
 		r.refuse(mark, msg.Raw(d.op), msg.Mark("Use a pipe or <<EOF."))
-		return
 	case "<(", ">(":
 		r.refuse(mark, msg.Raw(d.op+"…)"), msg.Mark("Use a pipe, or write the output to a file first."))
+		r.pos--
+		r.skipBalanced('(', ')')
 		return
 	}
 	dash := d.op == "<<-"
@@ -351,6 +386,7 @@ func (r *reader) redirected(c *command, d redirect, mark int, both bool) {
 	}
 	start := r.pos
 	d.target = r.word()
+	d.span = r.since(mark)
 	switch d.op {
 	case "<<", "<<-":
 		d.op = "<<"

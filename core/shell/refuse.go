@@ -89,11 +89,7 @@ func (r *reader) refuse(at int, what msg.Text, instead string) {
 }
 
 // lack records that the text needs something that the simulator does not have.
-func (r *reader) lack(at int, problem msg.Text) {
-	first := r.err == nil
-	r.failWith(at, problem)
-	r.err.NotSimulated = r.err.NotSimulated || first
-}
+func (r *reader) lack(at int, problem msg.Text) { r.objectWith(at, problem, true) }
 
 // refuse prints a refusal where no redirection can hide it, and abandons the command. The pipeline, substitution, loop
 // or if around it fails too, so that nothing acts on output that was never produced. Only || and ; go on.
@@ -124,6 +120,7 @@ func (r *reader) reserved(c *command) bool {
 	if r.at("(") {
 		if strings.HasPrefix(r.text[r.pos:], "((") {
 			r.refuse(r.pos, msg.Raw("(( … ))"), msg.Mark("Use: NAME=$((…))"))
+			r.skipBalanced('(', ')')
 			return true
 		}
 		r.group(c, "(", ")")
@@ -148,11 +145,21 @@ func (r *reader) reserved(c *command) bool {
 	}
 	for _, w := range misplacedWords {
 		if w.word == rest[:n] {
-			r.fail(r.pos, "%s is out of place here. Use: %s", w.word, w.usage)
+			r.object(r.pos, "%s is out of place here. Use: %s", w.word, w.usage)
 		}
 	}
 	if r.err == nil {
 		r.notACommand(rest[:n])
+	}
+	switch rest[:n] {
+	case "case":
+		r.cases(c)
+		return true
+	case "function":
+		r.pos += n
+		r.blanks()
+		r.function(c, r.word())
+		return true
 	}
 	return r.err != nil
 }

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 
@@ -8,7 +9,8 @@ import (
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// reader reads a text from left to right. The first mistake is kept and ends the text.
+// reader reads a text from left to right. A syntax error ends the text. After an objection, such as to a construct that
+// is not simulated, it reads on, so that OutlineOf can describe commands that cannot be run.
 type reader struct {
 	text     string
 	pos      int
@@ -18,7 +20,38 @@ type reader struct {
 	notes    []msg.Text
 	err      *Error
 	vars     Vars // for their aliases
+
+	objection *Error // the first one, which came before any err
+	offset    int    // of this text in the one that it is a part of
+	quotes    []Span // quoted text, substitutions and here-documents
+	comments  []Span
 }
+
+// problem returns the first reason why the text cannot be run, or nil.
+func (r *reader) problem() *Error { return cmp.Or(r.objection, r.err) }
+
+// object records a mistake that does not keep the rest of the text from being read.
+func (r *reader) object(at int, template string, args ...any) {
+	r.objectWith(at, msg.New(template, args...), false)
+}
+
+func (r *reader) objectWith(at int, problem msg.Text, notSimulated bool) {
+	if r.problem() == nil {
+		line, col := place(r.text, at)
+		r.objection = &Error{Mistake: *script.NewError(line, col, problem), NotSimulated: notSimulated}
+	}
+}
+
+// adopt takes over the problem of a reader for a part of the text, such as a here-document.
+func (r *reader) adopt(inner *reader, at int) {
+	r.commands = inner.commands
+	if e := inner.problem(); e != nil {
+		r.objectWith(at, e.Mistake.Problem(), e.NotSimulated)
+	}
+}
+
+// since returns the span from a position to the reader's own.
+func (r *reader) since(start int) Span { return Span{r.offset + start, r.offset + r.pos} }
 
 // fail records a mistake. The message says what is wrong in one sentence, then what to do about it.
 func (r *reader) fail(at int, template string, args ...any) {
@@ -86,9 +119,11 @@ func (r *reader) blanks() {
 		r.pos++
 	}
 	if r.at("#") {
+		start := r.pos
 		for r.pos < len(r.text) && r.text[r.pos] != '\n' {
 			r.pos++
 		}
+		r.comments = append(r.comments, r.since(start))
 	}
 }
 

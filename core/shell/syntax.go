@@ -38,6 +38,15 @@ type command struct {
 	raw       string   // instead of words: a command of the language that has marks of its own, such as cut n1 > n2
 	at        int      // byte of the text where it begins
 	aliases   []string // that it has come from
+
+	written  []spelled // its assignments and words before braces are expanded, or the values of a for
+	function string    // the name under which it defines its group
+}
+
+// spelled is a word and its place in the text.
+type spelled struct {
+	span Span
+	word word
 }
 
 // assign is NAME=VALUE in front of a command.
@@ -68,6 +77,7 @@ type part struct {
 	trim   string // of a variable: how much of its value goes, as %%.* takes all behind the first dot; or # for its length
 	other  word   // behind that; of a sum with commands in it: all of it
 	items  []item // of an output
+	source string // how it is written, unless it is a literal
 }
 
 // redirect is a redirection of one command.
@@ -76,6 +86,7 @@ type redirect struct {
 	op     string // <, >, >>, >& or << (also for a here-string)
 	target word   // the file's name; of >& the number
 	body   *word  // of <<: the text
+	span   Span
 }
 
 // fixed returns a word that has nothing to expand.

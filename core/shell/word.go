@@ -23,24 +23,29 @@ func (r *reader) word() word {
 func (r *reader) until(ends string) word {
 	var w word
 	for r.rest() != "" && r.err == nil && strings.IndexByte(ends, r.text[r.pos]) < 0 {
-		switch c := r.text[r.pos]; c {
+		switch start := r.pos; r.text[start] {
 		case '\'':
 			w = append(w, r.single())
+			r.quotes = append(r.quotes, r.since(start))
 		case '"':
 			w = append(w, r.double()...)
+			r.quotes = append(r.quotes, r.since(start))
 		case '\\':
 			w = append(w, r.escaped())
 		case '$', '`':
 			w = append(w, r.dollar(false))
 		default:
-			w = w.plus(r.text[r.pos : r.pos+1])
 			r.pos++
+			for r.pos < len(r.text) && strings.IndexByte(ends+"'\"\\$`", r.text[r.pos]) < 0 {
+				r.pos++
+			}
+			w = w.plus(r.text[start:r.pos])
 		}
 	}
 	return w
 }
 
-// plus adds a bare character to a word.
+// plus adds bare characters to a word.
 func (w word) plus(s string) word {
 	if n := len(w) - 1; n >= 0 && w[n].kind == literal && !w[n].quoted {
 		w[n].text += s
@@ -113,6 +118,16 @@ func (r *reader) inside(closing byte) word {
 
 // dollar reads what begins with $ or with `.
 func (r *reader) dollar(quoted bool) part {
+	start := r.pos
+	p := r.expansion(quoted)
+	p.source = r.text[start:r.pos]
+	if p.kind == output {
+		r.quotes = append(r.quotes, r.since(start))
+	}
+	return p
+}
+
+func (r *reader) expansion(quoted bool) part {
 	start, rest := r.pos, r.text[r.pos+1:]
 	switch {
 	case r.text[r.pos] == '`':
@@ -133,7 +148,6 @@ func (r *reader) dollar(quoted bool) part {
 		return r.ansi()
 	case strings.HasPrefix(rest, "["):
 		r.refuse(start, msg.Raw("$[…]"), msg.Mark("Use $((…)), or put the text in single quotes."))
-		return part{}
 	}
 	r.pos++
 	n := 0
@@ -168,15 +182,13 @@ func (r *reader) backquoted(quoted bool) part {
 		r.unclosed(start, "`", "`")
 		return part{}
 	}
-	inner := &reader{text: b.String(), depth: r.depth, commands: r.commands}
+	inner := &reader{text: b.String(), depth: r.depth, commands: r.commands, offset: r.offset + start + 1}
 	p := part{kind: output, quoted: quoted, items: inner.list("")}
 	if inner.err == nil && inner.pos < len(inner.text) {
 		inner.fail(inner.pos, "Unexpected %q. If it is text, quote it.", inner.text[inner.pos:inner.pos+1])
 	}
-	r.commands, r.notes = inner.commands, append(r.notes, inner.notes...)
-	if inner.err != nil {
-		r.failWith(start, inner.err.Mistake.Problem())
-	}
+	r.notes = append(r.notes, inner.notes...)
+	r.adopt(inner, start)
 	r.pos = min(r.pos+1, len(r.text))
 	return p
 }
@@ -203,7 +215,6 @@ func (r *reader) braced(quoted bool) part {
 		pattern, ok := r.until("}").fixed()
 		if p.trim = mark + pattern; !ok || strings.ContainsAny(pattern, "[?\\") {
 			r.refuse(start, msg.New("this pattern in ${…}"), msg.Mark("Use only text and *."))
-			return part{}
 		}
 		if pattern == "" {
 			p.trim = ""
@@ -224,6 +235,9 @@ func (r *reader) braced(quoted bool) part {
 	case n == 0 || r.text[r.pos] != '}':
 		r.refuse(start, msg.New("this form of ${…}"),
 			msg.Mark("Use ${name}, ${name:-default}, ${name%text*} or ${name#*text}, or pipe the value through sed."))
+		r.pos = start + len("$")
+		r.skipBalanced('{', '}')
+		p.op = unknownOperator
 	default:
 		r.pos++
 	}
@@ -304,9 +318,7 @@ func (r *reader) sum(quoted bool) part {
 	if strings.Contains(trial, "$(") || strings.Contains(trial, "${") || strings.Contains(trial, "`") {
 		inner := &reader{text: trial, depth: r.depth, commands: r.commands}
 		p.other, trial = inner.inside(0), ""
-		if r.commands = inner.commands; inner.err != nil {
-			r.failWith(start, inner.err.Mistake.Problem())
-		}
+		r.adopt(inner, start)
 		for _, x := range p.other {
 			if x.kind != literal {
 				x.text = "1"
@@ -333,7 +345,7 @@ func (r *reader) ansi() part {
 		}
 		s, n := script.Unescape(r.text[r.pos+1:])
 		if n == 0 {
-			r.fail(r.pos, "Unknown escape sequence. Use one of: %s.", `\n, \t, \\, \', \x7f, \001, \u00e9`)
+			r.object(r.pos, "Unknown escape sequence. Use one of: %s.", `\n, \t, \\, \', \x7f, \001, \u00e9`)
 		}
 		p.text += s
 		r.pos = min(r.pos+1+n, len(r.text))
@@ -360,7 +372,7 @@ type document struct {
 func (r *reader) document(end word, source string, at int, tabs bool) *word {
 	text, ok := end.fixed()
 	if !ok {
-		r.fail(at, "A here-document's delimiter cannot be a variable. Use a word such as EOF.")
+		r.object(at, "A here-document's delimiter cannot be a variable. Use a word such as EOF.")
 	}
 	body := new(word)
 	r.docs = append(r.docs, document{at, text, strings.ContainsAny(source, `'"\`), tabs, body})
@@ -370,11 +382,12 @@ func (r *reader) document(end word, source string, at int, tabs bool) *word {
 // documents reads the texts of the here-documents that the line before has named.
 func (r *reader) documents() {
 	for len(r.docs) > 0 && r.err == nil {
-		d := r.docs[0]
+		d, start := r.docs[0], r.pos
 		var b strings.Builder
 		for closed := false; !closed; {
 			if r.pos == len(r.text) {
 				r.unfinished(d.at, "The here-document is not closed. End it with a line that has only %s.", d.end)
+				r.quotes = append(r.quotes, r.since(start))
 				return
 			}
 			line, _, _ := strings.Cut(r.text[r.pos:], "\n")
@@ -386,13 +399,12 @@ func (r *reader) documents() {
 				b.WriteString(line + "\n")
 			}
 		}
+		r.quotes = append(r.quotes, r.since(start))
 		*d.body = word{{quoted: true, text: b.String()}}
 		if !d.quoted {
 			inner := &reader{text: b.String(), depth: r.depth, commands: r.commands}
 			*d.body = inner.inside(0)
-			if r.commands = inner.commands; inner.err != nil {
-				r.failWith(d.at, inner.err.Mistake.Problem())
-			}
+			r.adopt(inner, d.at)
 		}
 		r.docs = r.docs[1:]
 	}

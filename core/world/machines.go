@@ -73,6 +73,20 @@ func (w *cluster) addressOf(machine sim.Host) string {
 	return cmp.Or(cmp.Or(w.table[machine].Addresses...), "localhost")
 }
 
+// ownIP returns a machine's IP address, or "". Without the hosts setting, that is one which its member advertises.
+func (w *cluster) ownIP(machine sim.Host) string {
+	if w.table != nil {
+		return w.table.IP(machine)
+	}
+	site := w.sites.Given(machine)
+	for _, address := range hosts.ParseList(site.PeerURLs + "," + site.ClientURLs) {
+		if hosts.IsIP(address.Host) && !strings.HasPrefix(address.Host, "127.") && address.Host != "0.0.0.0" {
+			return address.Host
+		}
+	}
+	return ""
+}
+
 // hostname returns a machine's own name, or else that of its first member if it has an address.
 func (w *cluster) hostname(machine sim.Host) string {
 	if w.table == nil {

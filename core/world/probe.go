@@ -64,9 +64,7 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 		a.Processes = w.processes(at.host)
 		a.Hostname = w.hostname(at.host)
 		a.IsNode = w.machine(at.host).kubelet != nil
-		if w.table != nil {
-			a.IP = w.table.IP(at.host)
-		}
+		a.IP = w.ownIP(at.host)
 	case probe.StaticPods:
 		a.StaticPods = w.staticPods()
 		a.Notes = w.cautions()

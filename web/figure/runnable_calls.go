@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/web/internal/runnable"
 )
 
@@ -29,11 +29,11 @@ func openPage(c call) (any, error) {
 	return nil, nil
 }
 
-func (c call) page() tutorial.Page {
-	p := tutorial.Page{Address: c.text("address"), Config: c.text("config"), Setup: c.text("setup")}
-	for i := range min(c.number("blocks"), tutorial.MaxBlocks+1) {
+func (c call) page() plan.Page {
+	p := plan.Page{Address: c.text("address"), Config: c.text("config"), Setup: c.text("setup")}
+	for i := range min(c.number("blocks"), plan.MaxBlocks+1) {
 		field := func(name string) string { return c.text(name + strconv.Itoa(i)) }
-		p.Sources = append(p.Sources, tutorial.Source{Text: field("text"), Intro: field("intro"),
+		p.Sources = append(p.Sources, plan.Source{Text: field("text"), Intro: field("intro"),
 			Skip: field("skip") == "true", Force: field("force") == "true", Before: field("before"), On: field("on")})
 	}
 	return p

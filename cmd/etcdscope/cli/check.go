@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/markdown"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -19,12 +20,20 @@ type checkReport struct {
 }
 
 type checkedFile struct {
-	File   string         `json:"file"`
-	Error  string         `json:"error,omitempty"`
-	Config string         `json:"config"`
-	Setup  []string       `json:"setup"`
-	Notes  []string       `json:"notes,omitempty"`
-	Blocks []checkedBlock `json:"blocks"`
+	File    string         `json:"file"`
+	Error   string         `json:"error,omitempty"`
+	Config  string         `json:"config"`
+	Setup   []string       `json:"setup"`
+	Notes   []string       `json:"notes,omitempty"`
+	Blocks  []checkedBlock `json:"blocks"`
+	Omitted []omittedBlock `json:"omitted,omitempty"`
+}
+
+// omittedBlock calls etcd's tools, but is not among the blocks that are run.
+type omittedBlock struct {
+	Line   int    `json:"line"`
+	Reason string `json:"reason"`
+	Guess  bool   `json:"guess"`
 }
 
 type checkedBlock struct {
@@ -44,6 +53,12 @@ type checkedCommand struct {
 	Output   string          `json:"output"`
 	Expected string          `json:"expected,omitempty"`
 	Notes    []string        `json:"notes,omitempty"`
+	Guesses  []string        `json:"guesses,omitempty"` // those of the notes that -strict counts
+}
+
+// checkOptions are the flags that apply to each file.
+type checkOptions struct {
+	config, setup string
 }
 
 // bySeverity lists the statuses that a report has. A block has the last one that any of its commands has.
@@ -55,8 +70,11 @@ func checkTutorials(args []string, s Streams) int {
 	f := flags("check", s)
 	asJSON := f.Bool("json", false, "print the results as JSON")
 	verbose := f.Bool("v", false, "also print each command that ran, with its output")
-	config := f.String("config", "", "`SETTINGS` for files that have no data-etcd-config, as in a script's config line")
-	setup := f.String("setup", "", "`COMMANDS` to run first in files that have no data-etcd-setup")
+	strict := f.Bool("strict", false, "also fail if anything was guessed, skipped or not simulated")
+	planOnly := f.Bool("plan", false, "print what would be done with each command, and run nothing")
+	var o checkOptions
+	f.StringVar(&o.config, "config", "", "`SETTINGS` for files that have no data-etcd-config, as in a script's config line")
+	f.StringVar(&o.setup, "setup", "", "`COMMANDS` to run first in files that have no data-etcd-setup")
 	files, err := operands(f, args)
 	if err != nil {
 		return usage
@@ -66,18 +84,26 @@ func checkTutorials(args []string, s Streams) int {
 		return usage
 	}
 
+	if *planOnly && (*asJSON || *strict) {
+		_, _ = fmt.Fprintln(s.Err, "etcdscope: -plan checks nothing, so it cannot be combined with -json or -strict")
+		return usage
+	}
+	if *planOnly {
+		return printPlans(files, o, s)
+	}
+
 	report, code := checkReport{}, ok
 	for _, name := range files {
-		file, exhausted := checkWithinBudget(name, *config, *setup, s)
+		file, exhausted := checkWithinBudget(name, o, s)
 		if file.Error != "" {
 			_, _ = fmt.Fprintf(s.Err, "etcdscope: %s\n", withoutControls(file.Error))
 			code = usage
 		}
-		if file.count(tutorial.Failed)+file.count(tutorial.Differs) > 0 {
+		if file.count(tutorial.Failed)+file.count(tutorial.Differs) > 0 || *strict && file.unchecked() != "" {
 			code = max(code, bad)
 		}
 		if !*asJSON && file.Error == "" {
-			file.print(s.Out, *verbose)
+			file.print(s.Out, *verbose, *strict)
 		}
 		report.Files = append(report.Files, file)
 		if exhausted { // Its run still has the memory.
@@ -96,11 +122,11 @@ func checkTutorials(args []string, s Streams) int {
 	return code
 }
 
-func checkWithinBudget(name, config, setup string, s Streams) (file checkedFile, exhausted bool) {
+func checkWithinBudget(name string, o checkOptions, s Streams) (file checkedFile, exhausted bool) {
 	empty := checkedFile{File: name, Setup: []string{}, Blocks: []checkedBlock{}}
 	checked := empty
 	err := withinMaxBudget(func() error {
-		if err := checked.check(config, setup, s); err != nil {
+		if err := checked.check(o, s); err != nil {
 			checked.Error = err.Error()
 		}
 		return nil
@@ -112,38 +138,49 @@ func checkWithinBudget(name, config, setup string, s Streams) (file checkedFile,
 	return checked, false
 }
 
-func (file *checkedFile) check(config, setup string, s Streams) error {
-	source, err := read(file.File, s.In)
+func readPlan(name string, o checkOptions, s Streams) (*plan.Plan, error) {
+	source, err := read(name, s.In)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	var page tutorial.Page
-	switch strings.ToLower(filepath.Ext(file.File)) {
+	var page plan.Page
+	switch strings.ToLower(filepath.Ext(name)) {
 	case ".html", ".htm":
 		page = markdown.ReadHTML(source)
 	case ".rst", ".adoc", ".asciidoc", ".org", ".tex", ".ipynb":
-		return fmt.Errorf("%s: check reads only Markdown and HTML. Convert the file first", file.File)
+		return nil, fmt.Errorf("%s: check reads only Markdown and HTML. Convert the file first", name)
 	default:
 		page = markdown.Read(source)
 	}
-	page.Address = filepath.ToSlash(file.File)
-	page.Config = cmp.Or(page.Config, config)
-	page.Setup = cmp.Or(page.Setup, setup)
-	t, err := tutorial.Read(page)
+	page.Address = filepath.ToSlash(name)
+	page.Config = cmp.Or(page.Config, o.config)
+	page.Setup = cmp.Or(page.Setup, o.setup)
+	p, err := plan.Read(page)
 	if err != nil {
-		return fmt.Errorf("%s: %w", file.File, err)
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	session, err := tutorial.Follow(t)
+	return p, nil
+}
+
+func (file *checkedFile) check(o checkOptions, s Streams) error {
+	p, err := readPlan(file.File, o, s)
+	if err != nil {
+		return err
+	}
+	session, err := tutorial.Follow(p)
 	if err != nil {
 		return fmt.Errorf("%s: %w", file.File, err)
 	}
 
-	file.Config = t.Start.Settings
-	file.Setup = append(file.Setup, t.Start.Setup...)
-	file.Notes = msg.Strings(t.Start.Notes)
-	for i, b := range t.Blocks {
+	file.Config = p.Start.Settings
+	file.Setup = append(file.Setup, p.Start.Setup...)
+	file.Notes = msg.Strings(p.Start.Notes)
+	for i, b := range p.Blocks {
 		if a := session.Attempts[i]; a != nil {
 			file.Blocks = append(file.Blocks, blockReport(b.Line, a))
+		}
+		if why := b.Omitted; !why.Text.IsZero() {
+			file.Omitted = append(file.Omitted, omittedBlock{b.Line, why.Text.String(), why.Kind == plan.Guess})
 		}
 	}
 	return nil
@@ -165,21 +202,34 @@ func blockReport(line int, a *tutorial.Attempt) checkedBlock {
 }
 
 func commandReport(blockLine int, r *tutorial.Result) checkedCommand {
-	c := checkedCommand{Line: blockLine + r.Command.Line, Command: r.Command.Text, Host: r.Host, Status: r.Verdict(),
-		Exit: r.Exit, Output: r.Printed(), Notes: msg.Strings(r.Remarks())}
-	if r.Text != r.Command.Text {
+	written, v := r.Step.Command, r.FinalVerdict()
+	c := checkedCommand{Line: blockLine + written.Line, Command: written.Text, Host: r.Host, Status: v.Status,
+		Exit: r.Exit, Output: r.Printed()}
+	if r.Text != written.Text {
 		c.Ran = r.Text
 	}
-	if r.Command.Output != nil {
-		c.Expected = strings.Join(r.Command.Output, "\n") + "\n"
+	if r.Step.Shown != nil {
+		c.Expected = strings.Join(r.Step.Shown, "\n") + "\n"
 	}
 	if c.Status != tutorial.Ran && c.Status != tutorial.Differs {
-		c.Reason = r.Reason().String()
+		c.Reason = r.Reason(v).String()
 	}
-	if r.Mistakes != nil {
-		c.Status, c.Reason = tutorial.Failed, strings.Join(msg.Strings(r.Mistakes), ". ")
+	if corrections := v.Corrections(); corrections != nil {
+		if c.Status == tutorial.Failed { // It has failed in spite of them.
+			c.Notes = append(c.Notes, c.Reason)
+		}
+		c.Status, c.Reason = tutorial.Failed, strings.Join(msg.Strings(corrections), ". ")
 	}
-	if r.Doubtful && c.Status != tutorial.Skipped && c.Status != tutorial.NotSimulated {
+
+	for _, remark := range v.Remarks {
+		if remark.Kind != plan.Correction {
+			c.Notes = append(c.Notes, remark.Text.String())
+		}
+		if remark.Kind == plan.Guess {
+			c.Guesses = append(c.Guesses, remark.Text.String())
+		}
+	}
+	if v.Doubtful {
 		c.Notes = append(c.Notes, tutorial.Doubt().String())
 	}
 	return c
@@ -192,4 +242,34 @@ func (file *checkedFile) count(status tutorial.Status) (n int) {
 		}
 	}
 	return n
+}
+
+// unchecked says how much of a file has been guessed or left out. It returns "" if nothing has.
+func (file *checkedFile) unchecked() string {
+	guesses, notRun := len(file.Notes), 0
+	for _, omitted := range file.Omitted {
+		if omitted.Guess {
+			guesses++
+		}
+	}
+	for _, b := range file.Blocks {
+		if len(b.Commands) == 0 {
+			notRun++
+		}
+		for _, c := range b.Commands {
+			guesses += len(c.Guesses)
+			if c.Status == tutorial.Skipped || c.Status == tutorial.NotSimulated {
+				notRun++
+			}
+		}
+	}
+
+	var counts []string
+	if guesses > 0 {
+		counts = append(counts, fmt.Sprintf("guesses: %d", guesses))
+	}
+	if notRun > 0 {
+		counts = append(counts, fmt.Sprintf("commands not checked: %d", notRun))
+	}
+	return strings.Join(counts, ", ")
 }

@@ -3,56 +3,93 @@ package cli
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
 
 // statusWords are the statuses as people read them.
 var statusWords = map[tutorial.Status]string{tutorial.Ran: "ran", tutorial.Skipped: "skipped",
 	tutorial.NotSimulated: "not simulated", tutorial.Differs: "output differs", tutorial.Failed: "failed"}
 
-// print writes a line for each block that ran, and the details of each command that did not.
-func (file *checkedFile) print(w io.Writer, verbose bool) {
+// print writes a line for each block that ran, and the details of each command about which there is more to say.
+func (file *checkedFile) print(w io.Writer, verbose, strict bool) {
 	var out strings.Builder
 	if len(file.Blocks) > 0 {
 		fmt.Fprintf(&out, "%s: starting from %s\n", file.File, file.Config)
 	}
 	for _, note := range file.Notes {
-		fmt.Fprintf(&out, "    %s\n", note)
+		fmt.Fprintf(&out, "    guess: %s\n", note)
 	}
 	for _, b := range file.Blocks {
-		if b.Status == tutorial.Ran && !verbose {
-			fmt.Fprintf(&out, "%s:%d: ran\n", file.File, b.Line)
-			continue
-		}
-		if len(b.Commands) == 0 {
-			fmt.Fprintf(&out, "%s:%d: skipped: it has no command of its own\n", file.File, b.Line)
-		}
-		for _, c := range b.Commands {
-			if c.Status != tutorial.Ran || verbose {
-				c.print(&out, file.File)
-			}
-		}
+		b.print(&out, file.File, verbose)
 	}
+	for _, omitted := range file.Omitted {
+		fmt.Fprintf(&out, "%s:%d: left out\n    %s\n", file.File, omitted.Line, omitted.Reason)
+	}
+
 	fmt.Fprintf(&out, "%s: %s\n", file.File, file.summary())
+	switch unchecked := file.unchecked(); {
+	case unchecked != "" && strict:
+		fmt.Fprintf(&out, "%s: %s, which -strict does not allow\n", file.File, unchecked)
+	case unchecked != "":
+		fmt.Fprintf(&out, "%s: %s\n", file.File, unchecked)
+	}
 	_, _ = io.WriteString(w, withoutControls(out.String())) // There is nowhere to report a failure.
 }
 
-func (c *checkedCommand) print(out *strings.Builder, file string) {
-	fmt.Fprintf(out, "%s:%d: %s: %s\n", file, c.Line, statusWords[c.Status], headline(c.Command))
-	switch c.Status {
-	case tutorial.Differs:
-		printIndented(out, "the page shows:", c.Expected)
-		printIndented(out, "it printed:", c.Output)
-	case tutorial.Ran:
-		printIndented(out, "it printed:", c.Output)
-	default:
+func (b *checkedBlock) print(out *strings.Builder, file string, verbose bool) {
+	if len(b.Commands) == 0 {
+		fmt.Fprintf(out, "%s:%d: skipped: it has no command of its own\n", file, b.Line)
+		return
+	}
+
+	doubt := tutorial.Doubt().String()
+	isDoubtful, isPlain := false, true
+	for _, c := range b.Commands {
+		isDoubtful = isDoubtful || slices.Contains(c.Notes, doubt)
+		c.Notes = slices.DeleteFunc(slices.Clone(c.Notes), func(note string) bool { return note == doubt })
+		if verbose || c.Status != tutorial.Ran || len(c.Notes) > 0 || c.Ran != "" {
+			c.print(out, file, verbose)
+			isPlain = false
+		}
+	}
+	if isPlain {
+		fmt.Fprintf(out, "%s:%d: ran\n", file, b.Line)
+	}
+	if isDoubtful {
+		fmt.Fprintf(out, "    note: %s\n", doubt)
+	}
+}
+
+func (c *checkedCommand) print(out *strings.Builder, file string, verbose bool) {
+	command := headline(c.Command)
+	if c.Host != "" {
+		command += " (on " + c.Host + ")"
+	}
+	fmt.Fprintf(out, "%s:%d: %s: %s\n", file, c.Line, statusWords[c.Status], command)
+	if c.Reason != "" {
 		fmt.Fprintf(out, "    %s\n", c.Reason)
 	}
+	if c.Ran != "" && c.Status != tutorial.Skipped {
+		fmt.Fprintf(out, "    run as: %s\n", headline(c.Ran))
+	}
+	if c.Status == tutorial.Differs {
+		printIndented(out, "the page shows:", c.Expected)
+	}
+	if c.Status == tutorial.Differs || verbose && (c.Status == tutorial.Ran || c.Output != "") {
+		printIndented(out, "it printed:", c.Output)
+	}
+
 	for _, note := range c.Notes {
-		fmt.Fprintf(out, "    note: %s\n", note)
+		kind := plan.Note
+		if slices.Contains(c.Guesses, note) {
+			kind = plan.Guess
+		}
+		fmt.Fprintf(out, "    %s: %s\n", kind, note)
 	}
 }
 

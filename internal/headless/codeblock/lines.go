@@ -22,6 +22,7 @@ var (
 
 	familiar   = lazy.Regexp(`^(?:` + Patterns.Etcd + `|` + Patterns.Related + `)`)
 	lineNumber = lazy.Regexp(`^\s*(\d+)(?:[ \t]|$)`)
+	forLoop    = lazy.Regexp(`^for +(?:\w+ +in\b|\(\()`)
 	hasFlag    = lazy.Regexp(`^[a-z][\w.-]* (?:[a-z][\w-]* ){0,3}--?[a-z]`)
 )
 
@@ -54,11 +55,10 @@ func isFamiliar(line string) bool {
 
 // callsEtcd reports whether a line is so clearly a command that it needs no prompt, even where the others have one.
 func callsEtcd(line string) bool {
-	commands := Split(line)
-	if len(commands) == 0 || !usesEtcd().MatchString(line) || !isCommand(line) {
+	if !usesEtcd().MatchString(line) || !isCommand(line) {
 		return false
 	}
-	return slices.Contains([]string{"etcdctl", "etcdutl", "kubectl"}, commands[0].Program())
+	return slices.Contains([]string{"etcdctl", "etcdutl", "kubectl"}, Parse(line).First().Program())
 }
 
 // loneCommands are the programs that people run without arguments. Any other single word is more likely a key or value.
@@ -70,21 +70,20 @@ func isCommand(line string) bool {
 	if isPrinted().MatchString(line) {
 		return false
 	}
-	s := scan(line)
-	if len(s.commands) == 0 {
-		return len(s.delimiters) > 0
-	}
-	words := s.commands[0]
-	bare := words.Bare()
-	if len(bare) < len(words) || words.At(0) == "for" && words.At(2) == "in" {
+	s := Parse(line)
+	words := s.First().Words
+	switch {
+	case forLoop().MatchString(line), len(words.Bare()) < len(words):
 		return true
+	case len(words) == 0:
+		return s.HasDocument()
 	}
 
 	program := words.Program()
 	switch {
 	case strings.HasPrefix(words.At(0), "./"), strings.HasSuffix(program, ".sh"):
 		return true
-	case len(words) == 1 && len(s.commands) == 1 && len(s.delimiters) == 0:
+	case len(words) == 1 && len(s.Calls) == 1 && !s.HasDocument() && s.First().Writes == "" && !s.First().InLoop:
 		isKey := strings.HasPrefix(line, "/") && !strings.Contains(line, "bin/")
 		return slices.Contains(loneCommands, program) && !isKey
 	case program == "etcd":
@@ -145,4 +144,15 @@ func dedent(lines []string) []string {
 		bare[i] = line[min(max(shared, 0), len(line)):]
 	}
 	return bare
+}
+
+// HasToolCall reports whether any line of a text is clearly a call of etcdctl, etcdutl or kubectl.
+func HasToolCall(text string) bool {
+	for line := range strings.Lines(text) {
+		command, _ := cutPrompt(line, false)
+		if len(command) <= MaxBytes && callsEtcd(strings.TrimSpace(command)) {
+			return true
+		}
+	}
+	return false
 }

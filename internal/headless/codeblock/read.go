@@ -24,8 +24,8 @@ const MaxBytes = 64 << 10
 
 // Command is one command of a block, with all of its lines.
 type Command struct {
-	Line int    // where it starts in the block, from 0
-	Text string // without prompts; a transaction's typed input has become a here-document
+	*Syntax     // without prompts; a transaction's typed input has become a here-document
+	Line    int // where it starts in the block, from 0
 
 	Output   []string // what the block shows it printing
 	Comments []string // those next to it, without their #
@@ -37,9 +37,10 @@ type Command struct {
 // Block is the result of Read.
 type Block struct {
 	Commands []Command
-	Ignored  int  // how many lines are output, or text before the first command
-	Prompted bool // its commands have prompts
-	Plain    bool // a shell can run the text as it is
+	Preamble []string // the lines before the first command that are not comments
+	Ignored  int      // how many lines are output, or text before the first command
+	Prompted bool     // its commands have prompts
+	Plain    bool     // a shell can run the text as it is
 }
 
 type reader struct {
@@ -87,7 +88,7 @@ func Commands(text string) (list []Command) {
 	for ; r.at < len(r.lines); r.at++ {
 		if first := strings.TrimSpace(r.lines[r.at]); first != "" && first[0] != '#' {
 			c := Command{Line: r.at}
-			c.Text, r.at = r.gather(r.at, first)
+			c.Syntax, r.at = r.gather(r.at, first)
 			list = append(list, c)
 		}
 	}
@@ -130,7 +131,7 @@ func (r *reader) readLine() {
 	command = strings.TrimSpace(command)
 	switch {
 	case r.watching && (command == "progress" || strings.HasPrefix(command, "watch ")):
-		r.block.Commands = append(r.block.Commands, Command{Line: r.at, Text: command, Typed: true})
+		r.block.Commands = append(r.block.Commands, Command{Syntax: Parse(command), Line: r.at, Typed: true})
 		r.block.Plain = false
 	case hasPrompt && command == "":
 	case command == "{" && r.opensPlainGroup():
@@ -159,7 +160,7 @@ func (r *reader) readLine() {
 // opensPlainGroup reports whether braces only hold commands together for pasting, so that each can be run by itself.
 func (r *reader) opensPlainGroup() bool {
 	group, _ := r.gather(r.at, "{")
-	return strings.HasSuffix(group, "}") && r.startsCommand("{")
+	return strings.HasSuffix(group.Text, "}") && r.startsCommand("{")
 }
 
 // isPromptedOutput allows for authors who put a prompt before every line. The first such line gives them away.
@@ -177,12 +178,16 @@ func (r *reader) startsCommand(line string) bool {
 		return false
 	case r.prompted && !first:
 		return callsEtcd(line)
-	case !first && OpensEditor(r.block.Commands[len(r.block.Commands)-1].Text): // The file's text may follow.
+	case !first && r.block.Commands[len(r.block.Commands)-1].OpensEditor(): // The file's text may follow.
 		return callsEtcd(line) || resumesShell().MatchString(line)
 	case line == "(" || line == "{":
 		inside, _ := r.gather(r.at, line)
-		commands := Split(inside)
-		return len(commands) > 0 && isCommand(inside[commands[0][0].Start:commands[0][len(commands[0])-1].End])
+		words := inside.First().Words
+		if len(words) == 0 {
+			return false
+		}
+		firstLine, _, _ := strings.Cut(inside.Text[words[0].Start:], "\n")
+		return isCommand(firstLine)
 	case !first && strings.HasPrefix(line, "ETCD_") && r.followsMemberAdd():
 		return false
 	}
@@ -192,16 +197,10 @@ func (r *reader) startsCommand(line string) bool {
 
 var resumesShell = lazy.Regexp(`^(?:sudo|systemctl|vim?|nano|source|mkdir|chmod|chown|mv|cp|scp|ssh|docker|cat) `)
 
-// OpensEditor reports whether a command is vi or nano.
-func OpensEditor(command string) bool {
-	commands := Split(command)
-	return len(commands) > 0 && slices.Contains([]string{"vi", "vim", "nano"}, commands[0].Program())
-}
-
 // followsMemberAdd reports whether the last command prints variables, and has shown other output already.
 func (r *reader) followsMemberAdd() bool {
 	last := r.block.Commands[len(r.block.Commands)-1]
-	return strings.Contains(last.Text, "member add") && trimBlank(last.Output) != nil
+	return last.Etcdctl().Is("etcdctl", "member", "add") && trimBlank(last.Output) != nil
 }
 
 var (
@@ -215,15 +214,16 @@ func (r *reader) followsSilentCommand() bool {
 	if r.printing < 0 || trimBlank(r.block.Commands[r.printing].Output) != nil {
 		return false
 	}
-	last := r.block.Commands[r.printing].Text
-	commands := Split(last)
-	return function().MatchString(last) || len(commands) == 1 && slices.Contains(silentPrograms, commands[0].Program())
+	last := r.block.Commands[r.printing]
+	return last.First().Function != "" || len(last.Main()) == 1 && slices.Contains(silentPrograms, last.First().Program())
 }
 
 func (r *reader) addOutput(line string) {
 	if r.printing >= 0 {
 		c := &r.block.Commands[r.printing]
 		c.Output = append(c.Output, line)
+	} else if line != "" {
+		r.block.Preamble = append(r.block.Preamble, line)
 	}
 }
 
@@ -237,7 +237,7 @@ func (r *reader) readComment(line string) {
 	r.block.Plain = r.block.Plain && line[0] == '#'
 	text := strings.TrimSpace(strings.TrimLeft(line, "#/"))
 	if m := aside().FindStringSubmatch(text); m != nil {
-		r.block.Commands = append(r.block.Commands, Command{Line: r.at, Text: m[1], Aside: true})
+		r.block.Commands = append(r.block.Commands, Command{Syntax: Parse(m[1]), Line: r.at, Aside: true})
 		return
 	}
 	if r.adjacent && (r.echoing || commentedOutput().MatchString(text)) {
@@ -255,19 +255,20 @@ func (r *reader) readComment(line string) {
 func (r *reader) readCommand(first string) {
 	r.dropCaption()
 	c := Command{Line: r.at, Comments: r.comments}
-	c.Text, r.at = r.gather(r.at, first)
-	s := scan(c.Text)
-	if comment := strings.Trim(c.Text[s.end:], "# \t\n"); comment != "" && !s.unfinished() {
+	c.Syntax, r.at = r.gather(r.at, first)
+	end := c.outline.End
+	if comment := strings.Trim(c.Text[end:], "# \t\n"); comment != "" && !c.outline.Unfinished {
 		c.Comments = append(c.Comments, comment)
-		c.Text = c.Text[:s.end]
+		c.Syntax = Parse(c.Text[:end])
 	}
-	if ReadsTransaction(c.Text) {
-		c.Text += r.readTransaction()
+	isAliased := usesAlias(c.Text, r.aliases) && c.First().At(1) == "txn" && !c.First().Reads
+	if c.ReadsTransaction() || isAliased {
+		c.Syntax = Parse(c.Text + r.readTransaction())
 	}
 
 	r.printing = len(r.block.Commands)
 	r.block.Commands = append(r.block.Commands, c)
-	r.watching = IsInteractiveWatch(c.Text)
+	r.watching = c.IsInteractiveWatch()
 	r.comments = nil
 	r.adjacent = true
 	r.inHelp = false
@@ -293,43 +294,28 @@ var (
 )
 
 // gather returns the whole command that starts on a line, and its last line. One that never ends is just that line.
-func (r *reader) gather(start int, first string) (text string, last int) {
-	text = first
+func (r *reader) gather(start int, first string) (command *Syntax, last int) {
+	command = Parse(first)
 	for last = start; last+1 < len(r.lines); last++ {
-		s, next := scan(text), r.lines[last+1]
+		text, next := command.Text, r.lines[last+1]
 		// These two are the author's mistakes, but what follows them is certainly not output.
-		spaceAfterBackslash := brokenContinuation().MatchString(text)
+		spaceAfterBackslash := brokenContinuation().MatchString(text[strings.LastIndex(text, "\n")+1:])
 		noBackslash := flagLine().MatchString(next) && strings.Contains(text, "etcd") && !strings.Contains(text, "help")
-		if !s.unfinished() && !spaceAfterBackslash && !noBackslash {
-			return text, last
+		if !command.outline.Unfinished && !spaceAfterBackslash && !noBackslash {
+			return command, last
 		}
-		if len(s.delimiters) == 0 && r.prompted && surePrompt().MatchString(next) {
+		if !command.outline.OpenDocument && r.prompted && surePrompt().MatchString(next) {
 			break
 		}
 		if r.prompted && (next == ">" || strings.HasPrefix(next, "> ")) {
 			next = strings.TrimPrefix(next[1:], " ")
 		}
-		text += "\n" + next
+		command = Parse(text + "\n" + next)
 	}
-	if s := scan(text); s.unfinished() && len(s.delimiters) == 0 && !strings.HasSuffix(first, `\`) {
-		return first, start
+	if command.outline.Unfinished && !command.outline.OpenDocument && !strings.HasSuffix(first, `\`) {
+		return Parse(first), start
 	}
-	return text, last
-}
-
-// Etcdctl returns the words of a command that is a single call of etcdctl, from that name on, or nil.
-func Etcdctl(command string) Words {
-	commands := Split(command)
-	if len(commands) != 1 {
-		return nil
-	}
-	return commands[0].From("etcdctl")
-}
-
-// IsInteractiveWatch reports whether a command is etcdctl watch -i, and would read from the terminal.
-func IsInteractiveWatch(command string) bool {
-	words := Etcdctl(command)
-	return words.Has("watch") && words.Has("-i", "--interactive") && !strings.Contains(command, "<")
+	return command, last
 }
 
 // Join returns commands as one text, in the form that Read leaves as it is.

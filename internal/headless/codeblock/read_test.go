@@ -113,8 +113,9 @@ func FuzzRead(f *testing.F) {
 			if c.Line < 0 || c.Line >= lines {
 				t.Errorf("%q is on line %d of %d", c.Text, c.Line, lines)
 			}
-			for _, words := range Split(c.Text) {
-				for _, w := range words {
+			new(Scope).Follow(c.Syntax)
+			for _, call := range c.Calls {
+				for _, w := range call.Words {
 					if w.Start > w.End || w.End > len(c.Text) {
 						t.Errorf("%+v is not in %q", w, c.Text)
 					}

@@ -17,16 +17,6 @@ var (
 	txnComment  = lazy.Regexp(`(?:^|\s+)(?:#|//|<-|←)[^"]*$`)
 )
 
-// ReadsTransaction reports whether a command is etcdctl txn, and would read from the terminal.
-func ReadsTransaction(command string) bool {
-	words := Etcdctl(command)
-	at := words.Index("txn")
-	if at < 0 || strings.Contains(command, "<") || words.Has("-h", "--help", "help", "put", "get", "del") {
-		return false
-	}
-	return !slices.Contains([]string{"if", "then", "else"}, words.At(at+1))
-}
-
 // TransactionHeading returns the number of the list that a line is etcdctl's heading for, or -1.
 func TransactionHeading(line string) int {
 	return slices.IndexFunc(txnHeadings, func(heading string) bool { return strings.HasPrefix(line, heading) })

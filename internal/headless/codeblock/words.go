@@ -3,28 +3,54 @@ package codeblock
 import (
 	"slices"
 	"strings"
-)
 
-// A tolerant scanner for shell text. The simulator's shell stops at the first thing that it does not simulate, whereas
-// a tutorial's command has to be delimited and recognized even if it cannot be run.
+	"github.com/etcdscope/etcdscope/core/shell"
+)
 
 // Word is a word of a command.
 type Word struct {
 	Start, End int    // in the command's text
-	Text       string // without its quotes; nothing is expanded
+	Text       string // without its quotes
+
+	parts []shell.Part
 }
 
-// Words are a simple command, such as one stage of a pipeline.
+// Words are a program's name and arguments, with whatever comes before the name.
 type Words []Word
 
-// Split returns the simple commands in a text, without those in substitutions and here-documents.
-func Split(text string) []Words { return scan(text).commands }
+func newWord(from shell.Word) Word {
+	w := Word{Start: from.Start, End: from.End, parts: from.Parts}
+	var text strings.Builder
+	for i := range w.parts {
+		w.parts[i].Text = reveal.Replace(w.parts[i].Text)
+		text.WriteString(w.parts[i].Text)
+	}
+	w.Text = text.String()
+	return w
+}
 
-// IsText reports whether a position in a command is inside quotes, a substitution or a here-document.
-func IsText(command string, at int) bool {
-	s := scan(command[:at])
-	inDocument := len(s.delimiters) > 0 && strings.Contains(command[strings.LastIndex(command[:at], "<<"):at], "\n")
-	return s.quoting || inDocument
+func newWords(from []shell.Word) (words Words) {
+	for _, w := range from {
+		words = append(words, newWord(w))
+	}
+	return words
+}
+
+// IsLiteral reports whether a word has nothing to expand.
+func (w Word) IsLiteral() bool {
+	return !slices.ContainsFunc(w.parts, func(p shell.Part) bool { return !p.Literal })
+}
+
+// Assignment splits NAME=VALUE. The name is "" for any other word.
+func (w Word) Assignment() (name, value string) {
+	name, value, found := strings.Cut(w.Text, "=")
+	isForeign := func(r rune) bool {
+		return r != '_' && (r < '0' || r > '9') && (r < 'a' || r > 'z') && (r < 'A' || r > 'Z')
+	}
+	if !found || name == "" || name[0] <= '9' || strings.ContainsFunc(name, isForeign) {
+		return "", ""
+	}
+	return name, value
 }
 
 // launchers run the rest of their line.
@@ -32,7 +58,11 @@ var launchers = []string{"sudo", "-E", "env", "exec", "nohup", "time"}
 
 // Bare returns a command without the variables and launchers before its program.
 func (ws Words) Bare() Words {
-	for len(ws) > 0 && (slices.Contains(launchers, ws[0].Text) || isAssignment(ws[0].Text)) {
+	for len(ws) > 0 {
+		name, _ := ws[0].Assignment()
+		if name == "" && !slices.Contains(launchers, ws[0].Text) {
+			break
+		}
 		ws = ws[1:]
 	}
 	return ws
@@ -57,6 +87,11 @@ func (ws Words) Index(texts ...string) int {
 // Has reports whether any word is one of the texts.
 func (ws Words) Has(texts ...string) bool { return ws.Index(texts...) >= 0 }
 
+// Mentions reports whether any word contains a text.
+func (ws Words) Mentions(text string) bool {
+	return slices.ContainsFunc(ws, func(w Word) bool { return strings.Contains(w.Text, text) })
+}
+
 // From returns the words from a program's name on, which may follow ssh or docker exec. It is nil without that program.
 func (ws Words) From(program string) Words {
 	for i, w := range slices.Backward(ws) {
@@ -80,192 +115,62 @@ func (ws Words) Flag(name string) string {
 	return ""
 }
 
+// valueFlags are the flags that take the next word as their value, by program.
+var valueFlags = map[string]string{
+	"etcdctl": etcdFlags,
+	"etcdutl": etcdFlags,
+	"kubectl": " -n --namespace -o --output -l --selector -f --filename -c --container --kubeconfig --context ",
+	"ssh":     " -i -o -p -l -F -J ",
+	"scp":     " -i -o -P -F -J ",
+	"mkdir":   " -m ",
+	"timeout": " -s -k ",
+}
+
+const etcdFlags = " --endpoints --cacert --cert --key --user --password -w --write-out --dial-timeout " +
+	"--command-timeout --keepalive-time --keepalive-timeout -d --discovery-srv --lease --rev --limit --order " +
+	"--sort-by --consistency --ttl --peer-urls --data-dir --wal-dir --name --initial-cluster --initial-cluster-token " +
+	"--initial-advertise-peer-urls --bump-revision --new-user-password "
+
+// Operands returns a program's arguments without its flags and their values. They start with any subcommand.
+func (ws Words) Operands() (operands Words) {
+	ws = ws.Bare()
+	takingValues := valueFlags[ws.Program()]
+	for i := 1; i < len(ws); i++ {
+		switch text := ws[i].Text; {
+		case text == "--":
+			return append(operands, ws[i+1:]...)
+		case !strings.HasPrefix(text, "-") || text == "-":
+			operands = append(operands, ws[i])
+		case strings.Contains(takingValues, " "+text+" "):
+			i++
+		}
+	}
+	return operands
+}
+
+// Is reports whether the words call a program, with the given subcommands.
+func (ws Words) Is(program string, subcommands ...string) bool {
+	if ws.Program() != program {
+		return false
+	}
+	operands := ws.Operands()
+	for i, name := range subcommands {
+		if operands.At(i) != name {
+			return false
+		}
+	}
+	return true
+}
+
+// Join returns the texts of the words, with spaces between them.
+func (ws Words) Join() string {
+	texts := make([]string, len(ws))
+	for i, w := range ws {
+		texts[i] = w.Text
+	}
+	return strings.Join(texts, " ")
+}
+
 func base(path string) string {
 	return strings.TrimSuffix(path[strings.LastIndexAny(path, `/\`)+1:], ".exe")
-}
-
-func isAssignment(word string) bool {
-	name, _, found := strings.Cut(word, "=")
-	isForeign := func(r rune) bool {
-		return r != '_' && (r < '0' || r > '9') && (r < 'a' || r > 'z') && (r < 'A' || r > 'Z')
-	}
-	return found && name != "" && name[0] > '9' && !strings.ContainsFunc(name, isForeign)
-}
-
-type scanner struct {
-	text string
-	pos  int
-
-	commands []Words
-	current  Words
-	end      int // of the last thing that is neither a comment nor white space
-
-	closers    []string // of the groups, loops and ifs that are open
-	delimiters []string // of the here-documents that are open
-	quoting    bool     // a quote or a substitution is open
-	dangling   bool     // the text ends with a backslash, a pipe or &&
-}
-
-// unfinished reports whether the command continues on another line.
-func (s *scanner) unfinished() bool {
-	return s.quoting || s.dangling || len(s.closers)+len(s.delimiters) > 0
-}
-
-func scan(text string) *scanner {
-	s := &scanner{text: text}
-	for s.pos < len(text) {
-		rest := text[s.pos:]
-		switch c := rest[0]; {
-		case c == ' ' || c == '\t':
-			s.pos++
-		case rest == `\` || strings.HasPrefix(rest, "\\\n"):
-			s.pos = min(s.pos+2, len(text))
-			s.dangling = rest == `\`
-		case c == '#':
-			s.line()
-		case c == '\n':
-			s.pos++
-			s.endCommand()
-			s.documents()
-		case strings.HasPrefix(rest, "<<") && !strings.HasPrefix(rest, "<<<"):
-			s.openDocument()
-		case strings.IndexByte(";|&()", c) >= 0 && !strings.HasPrefix(rest, "&>"):
-			s.operator(c)
-		default:
-			s.add(s.word())
-		}
-	}
-	s.endCommand()
-	return s
-}
-
-// line returns the rest of the line, and stops before its end.
-func (s *scanner) line() string {
-	line, _, _ := strings.Cut(s.text[s.pos:], "\n")
-	s.pos += len(line)
-	return line
-}
-
-func (s *scanner) endCommand() {
-	if len(s.current) > 0 {
-		s.commands = append(s.commands, s.current)
-	}
-	s.current = nil
-}
-
-func (s *scanner) operator(c byte) {
-	s.endCommand()
-	s.dangling = c == '|' || c == '&' && strings.HasSuffix(s.text[:s.pos], "&")
-	s.pos++
-	s.end = s.pos
-	switch c {
-	case '(':
-		s.closers = append(s.closers, ")")
-	case ')':
-		s.close(")")
-	}
-}
-
-func (s *scanner) close(closer string) {
-	if last := len(s.closers) - 1; last >= 0 && s.closers[last] == closer {
-		s.closers = s.closers[:last]
-	}
-}
-
-var closerOf = map[string]string{"for": "done", "while": "done", "until": "done", "if": "fi", "case": "esac", "{": "}"}
-
-// add appends a word to the current command, unless it is a keyword.
-func (s *scanner) add(w Word) {
-	s.end = w.End
-	keyword := ""
-	if len(s.current) == 0 {
-		keyword = s.text[w.Start:w.End]
-	}
-	switch keyword {
-	case "do", "then", "else", "elif", "!":
-	case "done", "fi", "esac", "}":
-		s.close(keyword)
-	case "while", "until", "if", "{":
-		s.closers = append(s.closers, closerOf[keyword])
-	case "function":
-	case "for", "case":
-		s.closers = append(s.closers, closerOf[keyword])
-		s.current = Words{w}
-	default:
-		s.current = append(s.current, w)
-	}
-}
-
-func (s *scanner) openDocument() {
-	rest := strings.TrimLeft(s.text[s.pos+len("<<"):], "- \t")
-	s.pos = len(s.text) - len(rest)
-	delimiter := s.word()
-	s.delimiters = append(s.delimiters, delimiter.Text)
-	s.end = delimiter.End
-}
-
-func (s *scanner) documents() {
-	for len(s.delimiters) > 0 && s.pos < len(s.text) {
-		if strings.TrimSpace(s.line()) == s.delimiters[0] {
-			s.delimiters = s.delimiters[1:]
-		}
-		s.end = s.pos
-		s.pos = min(s.pos+1, len(s.text))
-	}
-}
-
-func (s *scanner) word() Word {
-	w := Word{Start: s.pos}
-	var text strings.Builder
-	s.dangling = false
-	for s.pos < len(s.text) {
-		rest := s.text[s.pos:]
-		c := rest[0]
-		redirects := c == '&' && (strings.HasSuffix(text.String(), ">") || strings.HasPrefix(rest, "&>"))
-		opensDocument := strings.HasPrefix(rest, "<<") && !strings.HasPrefix(rest, "<<<")
-		switch {
-		case strings.IndexByte(" \t\n;|&()", c) >= 0 && !redirects, rest == `\`, opensDocument:
-			w.End, w.Text = s.pos, text.String()
-			return w
-		case strings.HasPrefix(rest, "<<<"):
-			text.WriteString("<<<")
-			s.pos += len("<<<")
-		case c == '\\':
-			text.WriteString(strings.TrimSuffix(rest[1:2], "\n"))
-			s.pos += 2
-		case c == '\'' || c == '"':
-			text.WriteString(strings.TrimSuffix(s.enclosed(1, c)[1:], string(c)))
-		case c == '`':
-			text.WriteString(s.enclosed(1, c))
-		case strings.HasPrefix(rest, "$("), strings.HasPrefix(rest, "<("):
-			text.WriteString(s.enclosed(2, ')'))
-		default:
-			text.WriteByte(c)
-			s.pos++
-		}
-	}
-	w.End, w.Text = s.pos, text.String()
-	return w
-}
-
-// enclosed returns a quoted text or a substitution, with its opening and closing marks.
-func (s *scanner) enclosed(opening int, closing byte) string {
-	start := s.pos
-	closers := []byte{closing}
-	for s.pos += opening; len(closers) > 0 && s.pos < len(s.text); s.pos++ {
-		c, innermost := s.text[s.pos], closers[len(closers)-1]
-		switch {
-		case c == innermost:
-			closers = closers[:len(closers)-1]
-		case innermost == '\'':
-		case c == '\\' && s.pos+1 < len(s.text):
-			s.pos++
-		case c == '(' && (innermost == ')' || s.text[s.pos-1] == '$'):
-			closers = append(closers, ')')
-		case innermost == ')' && (c == '\'' || c == '"'):
-			closers = append(closers, c)
-		}
-	}
-	s.quoting = len(closers) > 0
-	return s.text[start:s.pos]
 }

@@ -1,11 +1,12 @@
 package tutorial
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -14,31 +15,45 @@ type Attempt struct {
 	Block   int
 	Text    string // what the reader has made of the block, or "" if it is unchanged
 	Results []*Result
-	Ignored int // how many lines of Text are not commands
-	Done    bool
+	// Overheard is what the watches of other blocks have printed meanwhile.
+	Overheard []Overheard
+	Ignored   int // how many lines of Text are not commands
+	Done      bool
 
 	unattended bool // suggestions are accepted without asking
-	preparing  bool // it is running its block's Before
 	errexit    bool // set -e is in effect
 	halted     bool // because of that
 	lacking    bool // one of its commands was not simulated
-	installing bool // it has downloaded something
+}
+
+// Overheard is some output of a command that is running in the background.
+type Overheard struct {
+	From *Result
+	Text string
 }
 
 func (s *Session) attempt(a *Attempt) {
 	defer func() { a.Done = true }()
+	if a.Block == ending {
+		s.awaitJobs()
+		return
+	}
 	if last := s.Attempts[a.Block]; last != nil && a.Block != Terminal {
 		for _, r := range last.Results {
 			s.stopAndWait(r)
 		}
 	}
 	s.Attempts[a.Block] = a
+	s.latest = a
 
 	switch a.Block {
 	case Setup:
-		s.setUp(a)
+		s.wait(settling, nil)
+		s.executeAll(a, s.Plan.Setup, "")
 	case Terminal:
-		s.executeAll(a, a.typedCommands(s.Tutorial.aliases), "")
+		var steps []*plan.Step
+		steps, a.Ignored = s.terminal.Typed(a.Text)
+		s.executeAll(a, steps, "")
 	default:
 		s.runBlock(a)
 	}
@@ -53,88 +68,81 @@ const (
 	settling = 8 * sim.Second
 )
 
-func (s *Session) setUp(a *Attempt) {
-	s.wait(settling, nil)
-	var commands []codeblock.Command
-	for _, text := range s.Tutorial.Start.Setup {
-		commands = append(commands, codeblock.Command{Text: text})
-	}
-	s.executeAll(a, commands, "")
-	s.values.founders = s.members()
-}
-
-// typedCommands reads text that a person has written as commands, so a line that is not one is a mistake to report.
-func (a *Attempt) typedCommands(aliases []string) []codeblock.Command {
-	block := codeblock.Read(a.Text, aliases...)
-	if block.Commands == nil {
-		return []codeblock.Command{{Text: strings.TrimSpace(a.Text)}}
-	}
-	a.Ignored = block.Ignored
-	return block.Commands
-}
-
 func (s *Session) runBlock(a *Attempt) {
-	b := &s.Tutorial.Blocks[a.Block]
-	commands := b.Commands
+	b := &s.Plan.Blocks[a.Block]
+	steps := b.Steps
 	if a.Text != "" {
-		commands = a.typedCommands(s.Tutorial.aliases)
+		steps, a.Ignored = s.Plan.Edited(a.Block, a.Text)
 	}
-	a.preparing = true
-	s.executeAll(a, codeblock.Commands(b.Before), "")
-	a.preparing = false
+	s.executeAll(a, b.Preparation, "")
 
 	if strings.TrimSpace(b.On) == "" {
-		s.executeAll(a, commands, "")
+		s.executeAll(a, steps, "")
 	}
 	for host := range strings.FieldsSeq(b.On) {
-		if s.quietly("ssh "+quote(host)) != 0 {
-			s.begin(a, codeblock.Command{Text: "ssh " + host}).end(Failed, msg.New("This run has no host %s", host))
+		login := codeblock.Parse("ssh " + plan.Quote(host))
+		if !s.quietly(login.Text) {
+			step := &plan.Step{Command: codeblock.Command{Syntax: login}, Syntax: login, Origin: plan.Published}
+			s.begin(a, step).end(Failed, msg.New("This run has no host %s", host))
 			continue
 		}
-		s.executeAll(a, commands, host)
+		s.executeAll(a, steps, host)
 		s.quietly("exit")
 	}
 }
 
-func (s *Session) executeAll(a *Attempt, commands []codeblock.Command, host string) {
-	for _, c := range commands {
+func (s *Session) executeAll(a *Attempt, steps []*plan.Step, host string) {
+	for _, step := range steps {
 		if s.aborted {
 			return
 		}
-		if s.typeAtWatch(c.Text) {
+		if s.typeAtWatch(step.Command.Text) {
 			continue
 		}
-		r := s.begin(a, c)
+		r := s.begin(a, step)
 		r.Host = host
 		if a.halted {
 			r.end(Skipped, msg.New("An earlier command has failed, and the block has set -e"))
 		} else {
 			s.execute(r)
+			s.followGap(r)
 			a.followErrexit(r)
 		}
 		s.Changes++
 	}
 }
 
-var setsErrexit = lazy.Regexp(`^set +(?:[-+]\w+ +)*([-+])(?:[a-z]*e[a-z]*\b|o +errexit)`)
+// followGap remembers that a command which might have changed something was not simulated.
+func (s *Session) followGap(r *Result) {
+	v := r.Verdict()
+	isGap := v.Status == NotSimulated && !v.Unproven || v.Status == Skipped && r.Step.Method == plan.EditFile
+	if isGap && !r.Step.OnlyLooks() {
+		s.doubtful = true
+		r.block.lacking = r.block.lacking || !r.Step.StartsOwnCluster()
+	}
+}
 
 // followErrexit does for a block what set -e does for a script, because each command reaches the shell by itself.
 func (a *Attempt) followErrexit(r *Result) {
-	if m := setsErrexit().FindStringSubmatch(r.Text); m != nil {
-		a.errexit = m[1] == "-"
+	words := r.Step.Syntax.First().Words
+	for i, w := range words {
+		isFlags := len(w.Text) > 1 && (w.Text[0] == '-' || w.Text[0] == '+')
+		if words.Is("set") && isFlags && (strings.Contains(w.Text, "e") || words.At(i+1) == "errexit") {
+			a.errexit = w.Text[0] == '-'
+		}
 	}
-	isTested := strings.Contains(r.Text, "&&") || strings.HasPrefix(r.Text, "!")
-	hasFailed := r.Exit != 0 && !isTested || r.state == Failed || r.state == NotSimulated
-	a.halted = a.errexit && hasFailed
+
+	// A shell goes on after a failure in the middle of a list, but not after one at its end.
+	calls := r.Step.Syntax.Main()
+	isList := slices.ContainsFunc(calls[:max(len(calls)-1, 0)], func(c codeblock.Call) bool { return !c.Piped })
+	isTested := isList || r.Step.Syntax.First().Tested
+	a.halted = a.errexit && (r.Exit != 0 && !isTested || r.state == Failed || r.state == NotSimulated)
 }
 
-func (s *Session) begin(a *Attempt, c codeblock.Command) *Result {
+func (s *Session) begin(a *Attempt, step *plan.Step) *Result {
 	s.results++
-	r := &Result{ID: s.results, Command: c, Text: c.Text, state: Working, block: a, Extra: a.preparing,
-		Doubtful: s.doubtful && a.Block != Terminal}
-	if r.Extra {
-		r.Command.Line = 0
-	}
+	r := &Result{ID: s.results, Step: step, Text: step.Syntax.Text, Replacements: slices.Clone(step.Replacements),
+		state: Working, block: a, doubtful: s.doubtful && a.Block != Terminal, afterGap: a.lacking}
 	a.Results = append(a.Results, r)
 	if a.Block != Setup {
 		s.History = append(s.History[max(len(s.History)-maxHistory+1, 0):], r)

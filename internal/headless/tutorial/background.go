@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
-	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
 
 // Commands that keep running. Each is a job of the shell, so a link to the run needs nothing but ordinary commands.
@@ -82,80 +82,28 @@ func (s *Session) stopAndWait(r *Result) {
 	}
 }
 
-// startServer runs an etcd line. A ready cluster has no room for another server.
-func (s *Session) startServer(r *Result, command string) {
-	if !s.hasHosts() {
-		if s.allMembersUp() {
-			s.skipServer(r)
-		} else {
-			s.runInShell(r, command)
-		}
-		return
-	}
-
-	r.isServer = true
-	s.makeRoom(r, strings.TrimSuffix(command, "&"))
-	s.runInShell(r, inBackground(command))
-	s.wait(sim.Second, func() bool { return r.state != Running })
-}
-
-// skipServer leaves out an etcd that a ready cluster takes the place of. Once that is in use, the page may mean to
-// change it with new flags.
-func (s *Session) skipServer(r *Result) {
-	r.end(Skipped, alreadyRunning())
-	s.doubtful = s.doubtful || s.hasUsedCluster
-}
-
-func alreadyRunning() msg.Text {
-	return msg.New("The simulated cluster is already running in place of this one, with default settings")
-}
-
-func (s *Session) allMembersUp() bool {
-	for _, m := range s.members() {
-		if !m.up {
-			return false
-		}
-	}
-	return true
-}
-
-// makeRoom stops an earlier server that has this one's port or data directory, as a reader would have to.
-func (s *Session) makeRoom(r *Result, command string) {
-	collides := func(o outlook) bool {
-		return strings.Contains(o.stderr, "address already in use") || strings.Contains(o.stderr, "another etcd holds")
-	}
-	if !collides(s.try(s.world().Clone(), command, sim.Second)) {
-		return
-	}
-	for _, other := range slices.Backward(slices.Clone(s.background)) {
-		isMeantToStay := other.block == r.block && strings.HasSuffix(other.Text, "&")
-		if !other.isServer || isMeantToStay {
-			continue
-		}
-		w := s.world().Clone()
-		for _, job := range s.jobsOf(other) {
-			_ = w.Do(killCommand(job.PID))
-		}
-		s.advance(w, w.Advance, settling, func() bool { return false })
-		if !collides(s.try(w, command, sim.Second)) {
-			s.stopAndWait(other)
-			r.note(msg.New("An earlier etcd had the same port, so it was stopped first. Its data was kept"))
-			return
-		}
+// subscribe starts a command that is meant to keep running. If that is etcdctl, it notes whether etcd answers, because
+// a client that cannot connect prints nothing either.
+func (s *Session) subscribe(r *Result) {
+	known := s.confirmedWatches()
+	s.runInShell(r, inBackground(r.Text))
+	subscribes := func(c codeblock.Call) bool { return plan.IsSubscription(c.Words) && !c.Piped && c.Writes == "" }
+	if slices.ContainsFunc(r.Step.Calls, subscribes) {
+		r.unanswered = !s.wait(sim.Second, func() bool {
+			isNew := func(id int64) bool { return !slices.Contains(known, id) }
+			return !r.IsRunning() || r.Output != nil || slices.ContainsFunc(s.confirmedWatches(), isNew)
+		})
 	}
 }
 
-// runWithoutServer runs etcdutl on a data directory that is in use. A page's only etcd is stopped meanwhile.
-func (s *Session) runWithoutServer(r *Result) {
-	servers := slices.DeleteFunc(slices.Clone(s.background), func(other *Result) bool { return !other.isServer })
-	if len(servers) != 1 {
-		s.runInShell(r, r.Text)
-		return
+// confirmedWatches returns the reader's watches that a member has confirmed. Whoever waits for a lock has one too.
+func (s *Session) confirmedWatches() (ids []int64) {
+	for _, w := range s.world().Clients()[0].Watches() {
+		if w.Created {
+			ids = append(ids, w.ID)
+		}
 	}
-	s.stopAndWait(servers[0])
-	s.runInShell(r, r.Text)
-	s.runInShell(servers[0], inBackground(servers[0].Text))
-	r.note(msg.New("This needs etcd to be stopped, so it was stopped and then started again"))
+	return ids
 }
 
 // HasWatchPrompt reports whether an etcdctl watch -i is running, and takes the lines that are meant for it.
@@ -182,7 +130,7 @@ func (s *Session) typeAtWatch(line string) bool {
 		return true
 	}
 
-	words := codeblock.Etcdctl(r.Text)
+	words := codeblock.Parse(r.Text).Etcdctl()
 	flag := words[words.Index("-i", "--interactive")]
 	known := len(s.world().Clients()[0].Watches())
 	s.runInShell(r, inBackground(r.Text[:flag.Start]+r.Text[flag.End:]+" "+arguments))

@@ -1,93 +1,100 @@
 package tutorial
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// A page on changing members moves between machines in its prose: "on a healthy node", "now start the new member". On a
-// ready cluster, where the shell stays on the first machine, these rules take the place of that.
+// The run's members, and what a page leaves to its prose about them.
 
-// followProse adapts a command to the state of the members, and reports whether nothing is left to run.
-func (s *Session) followProse(r *Result) (done bool) {
-	if s.hasHosts() || r.block.Block < 0 || r.Extra || r.Host != "" {
-		return false
-	}
-	words := firstWords(r.Text).Bare()
-	if joining := s.unstarted(); joining != nil && !s.Tutorial.startsServerAfter(r.block.Block, r.Command.Line) {
-		switch {
-		case startsService(words), isCompose(words) && words.Has("up"):
-			r.Command.Output = nil
-			r.state = Ran
-			if !s.startJoining(r, *joining) {
-				r.end(NotSimulated, cannotJoin(*joining))
-			}
-			return true
-		case clearsMachine().MatchString(r.Text):
-			r.end(Skipped, msg.New("This is meant for the new member's machine, which has nothing on it yet"))
-			return true
-		case needsCluster(words) && s.expectsStarted(r):
-			if !s.startJoining(r, *joining) {
-				r.note(cannotJoin(*joining))
-			}
-		}
-	}
-	if words.Program() == "etcdctl" && !isCondition().MatchString(r.Text) {
-		s.avoidDownMember(r, words)
-	}
-	return false
+// liveMember is a member of the run.
+type liveMember struct {
+	name, peerURL, clientURL string
+	id                       string
+	up, leader, learner      bool
+	host                     sim.Host
 }
 
-var isCondition = lazy.Regexp(`^(?:if|while|until|!) `)
-
-var clearsMachine = lazy.Regexp(`^(?:sudo +)?(?:systemctl +stop +etcd|(?:rm|mv) .*etcd|sed .*etcd)`)
-
-// unstarted returns a member that has been added and has never run, or nil.
-func (s *Session) unstarted() *liveMember {
-	members := s.members()
-	if i := slices.IndexFunc(members, func(m liveMember) bool { return m.name == "" && !m.up }); i >= 0 {
-		return &members[i]
+// authority returns the member that knows the cluster best, or nil if none is running.
+func (s *Session) authority() *etcd.Member {
+	if leader := s.world().Leader(); leader != nil {
+		return leader
+	}
+	all := s.world().Members()
+	if i := slices.IndexFunc(all, (*etcd.Member).Up); i >= 0 {
+		return all[i]
 	}
 	return nil
 }
 
-// startsServerAfter reports whether the page has an etcd line after a place in it.
-func (t *Tutorial) startsServerAfter(block, line int) bool {
-	for i, b := range t.Blocks[block:] {
-		for _, c := range b.Commands {
-			if (i > 0 || c.Line >= line) && slices.ContainsFunc(codeblock.Split(c.Text), startsServer) {
-				return true
-			}
-		}
+func (s *Session) members() (list []liveMember) {
+	authority := s.authority()
+	if authority == nil {
+		return nil
 	}
-	return false
+	all := s.world().Members()
+	for _, info := range authority.Roster() {
+		clientURL, _, _ := strings.Cut(info.ClientURL, ",")
+		number := info.Member.Machine()
+		m := liveMember{name: info.Name, peerURL: info.PeerURL, clientURL: clientURL, id: fmt.Sprintf("%x", info.ID),
+			learner: info.Learner, host: sim.Member(number)}
+		if number >= 1 && number <= len(all) {
+			m.up, m.leader = all[number-1].Up(), all[number-1].Leads()
+		}
+		list = append(list, m)
+	}
+	order.Sort(list, func(a, b liveMember) int { return cmp.Compare(a.host, b.host) })
+	return list
 }
 
-// expectsStarted reports whether a command comes after the reader would have started a new member.
-func (s *Session) expectsStarted(r *Result) bool {
-	addedHere := slices.ContainsFunc(r.block.Results, func(other *Result) bool {
-		return other != r && strings.Contains(other.Text, "member add")
-	})
-	shown := strings.Join(r.Command.Output, "\n")
-	showsWaiting := strings.Contains(shown, "unstarted") || showsError().MatchString(shown)
-	return !addedHere && !showsWaiting && !strings.Contains(r.Text, "member remove")
+// unstarted returns a member that has been added and has never run.
+func (s *Session) unstarted() (m liveMember, found bool) {
+	members := s.members()
+	i := slices.IndexFunc(members, func(m liveMember) bool { return m.name == "" && !m.up })
+	if i < 0 {
+		return m, false
+	}
+	return members[i], true
 }
 
-// startJoining starts a member that has been added, and reports whether it has joined.
+// joinMember starts a member that has been added, in place of a command that is meant for its machine.
+func (s *Session) joinMember(r *Result) {
+	m, found := s.unstarted()
+	switch {
+	case !found:
+		s.runInShell(r, r.Text)
+	case s.startJoining(r, m):
+		r.state = Ran
+	default:
+		r.end(NotSimulated, cannotJoin(m))
+	}
+}
+
+// provideJoinedMember starts a member that has been added, before a command that takes that for granted.
+func (s *Session) provideJoinedMember(r *Result) {
+	m, found := s.unstarted()
+	if found && !s.startJoining(r, m) {
+		r.guess(cannotJoin(m))
+		s.doubtful = true
+	}
+}
+
+// startJoining reports whether the member has joined.
 func (s *Session) startJoining(r *Result, m liveMember) bool {
 	s.quietly(fmt.Sprintf("wipe %[1]v; restart %[1]v --initial-cluster-state existing", m.host))
 	s.wait(settling, nil)
 	if slices.ContainsFunc(s.members(), func(now liveMember) bool { return now.id == m.id && !now.up }) {
-		s.doubtful = true
 		return false
 	}
-	r.note(msg.New("The member at %s was started, as the page expects", m.peerURL))
+	r.guess(msg.New("The member at %s was started, as the page expects", m.peerURL))
 	return true
 }
 
@@ -95,61 +102,43 @@ func cannotJoin(m liveMember) msg.Text {
 	return msg.New("The member at %s could not be started. The Logs view shows why", m.peerURL)
 }
 
-var localEndpoint = lazy.Regexp(`^(?:https?://)?(?:127\.0\.0\.1|localhost):2379$`)
-
-// avoidDownMember sends a request for the shell's own member to another, if that one is down and the page expects an
-// answer.
-func (s *Session) avoidDownMember(r *Result, words codeblock.Words) {
-	vars := s.world().Console().Vars(reader())
-	_, hasVariable := vars.Get("ETCDCTL_ENDPOINTS")
-	written := words.Flag("--endpoints")
-	testsMember := words.Has("endpoint") && !words.Has("--cluster") || strings.Contains(r.Text, "||")
-	if hasVariable || written != "" && !localEndpoint().MatchString(written) || !needsCluster(words) || testsMember {
-		return
-	}
-
-	members := s.members()
-	own := slices.IndexFunc(members, func(m liveMember) bool { return m.host == sim.Member(vars.Login()) })
+// avoidDownMember sends a request for the shell's own member to another, if that one is down.
+func (s *Session) avoidDownMember(r *Result) {
+	members, login := s.members(), sim.Member(s.world().Console().Vars(reader()).Login())
+	own := slices.IndexFunc(members, func(m liveMember) bool { return m.host == login })
 	other := slices.IndexFunc(members, func(m liveMember) bool { return m.up && !m.learner })
-	if other < 0 || own >= 0 && (members[own].up || r.expectsError()) {
-		return
+	if other >= 0 && (own < 0 || !members[own].up) {
+		r.Text = s.withEndpoint(r.Text, fmt.Sprintf("%v:2379", members[other].host))
+		r.guess(msg.New("The member on this machine is down, so this was sent to %s", members[other].name))
 	}
-	endpoint := fmt.Sprintf("%v:2379", members[other].host)
-	if written == "" {
-		r.Text = r.Text[:words[0].End] + " --endpoints=" + endpoint + r.Text[words[0].End:]
-	} else {
-		r.Text = strings.Replace(r.Text, written, endpoint, 1)
-	}
-	r.redirected = true
-	r.note(msg.New("The member on this machine is down, so this was sent to %s", members[other].name))
 }
 
-func (r *Result) expectsError() bool {
-	return showsError().MatchString(strings.Join(r.Command.Output, "\n")) ||
-		slices.ContainsFunc(r.Command.Comments, predictsError().MatchString)
-}
-
-// addressToLeader rewrites a move-leader that is not sent to the leader, since the author's run had a different one.
-// It returns the command's text. Unlike the rules above, it applies to any machines.
-func (s *Session) addressToLeader(r *Result) string {
+// addressToLeader sends a move-leader to this run's leader, if that is all that it lacks.
+func (s *Session) addressToLeader(r *Result) {
 	members := s.members()
 	leader := slices.IndexFunc(members, func(m liveMember) bool { return m.leader })
-	words := firstWords(r.Text).Bare()
-	isAsPublished := r.block.Block >= 0 && r.block.Text == "" && !r.Extra
-	if leader < 0 || words.Program() != "etcdctl" || !isAsPublished || r.expectsError() {
-		return r.Text
+	stderr := s.try(s.world().Clone(), r.Text, sim.Minute).stderr
+	if leader < 0 || !strings.Contains(stderr, "no leader endpoint given") {
+		return
 	}
+	text := s.withEndpoint(r.Text, members[leader].clientURL)
+	if s.succeeds(text) {
+		r.Text = text
+		r.guess(msg.New("move-leader has to go to the leader, so this was sent to %s", members[leader].name))
+	}
+}
 
-	endpoint := members[leader].clientURL
-	text := r.Text[:words[0].Start] + "ETCDCTL_ENDPOINTS=" + endpoint + " " + r.Text[words[0].Start:]
-	if written := words.Flag("--endpoints"); written != "" {
-		text = strings.Replace(r.Text, written, endpoint, 1)
+// withEndpoint returns a command of etcdctl's with another endpoint. The flag and the variable must not both be set.
+func (s *Session) withEndpoint(command, endpoint string) string {
+	words := codeblock.Parse(command).First().Bare()
+	_, hasVariable := s.world().Console().Vars(reader()).Get("ETCDCTL_ENDPOINTS")
+	switch written := words.Flag("--endpoints"); {
+	case len(words) == 0:
+		return command
+	case written != "":
+		return strings.Replace(command, written, endpoint, 1)
+	case hasVariable:
+		return command[:words[0].Start] + "ETCDCTL_ENDPOINTS=" + endpoint + " " + command[words[0].Start:]
 	}
-	if strings.Contains(s.foresee(text).stderr, "Error") {
-		return r.Text
-	}
-	r.Text = text
-	r.redirected = true
-	r.note(msg.New("move-leader has to go to the leader, so this was sent to %s", members[leader].name))
-	return text
+	return command[:words[0].End] + " --endpoints=" + endpoint + command[words[0].End:]
 }

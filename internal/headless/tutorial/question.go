@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -61,13 +62,13 @@ func (s *Session) typePassword(r *Result) bool {
 		user = m[1]
 	}
 
-	revealed := s.Tutorial.passwords[user]
+	revealed := s.Plan.Passwords[user]
 	blanks := []Blank{{Written: prompt, Value: cmp.Or(s.values.passwords[user], revealed, "tulip")}}
 	suggested := blanks[0].Value
 	switch {
 	case strings.Contains(prompt, "again") && !r.typedPassword: // Whoever has typed one expects to type it twice.
 	case revealed != "" && r.block.Block != Terminal || r.block.unattended:
-		r.note(msg.New("The password that was typed for %s is: %s", user, blanks[0].Value))
+		r.remark(plan.Note, msg.New("The password that was typed for %s is: %s", user, blanks[0].Value))
 	case !s.ask(r, Password, blanks):
 		return false
 	}
@@ -91,15 +92,15 @@ func (s *Session) askForTransaction(r *Result) bool {
 }
 
 // editFile stands in for vi or nano. A page usually shows a new file's text right after the command that opens it.
-func (s *Session) editFile(r *Result, file *shell.Edit) {
-	blanks := []Blank{{Written: file.Path, Value: file.Text}}
-	if shown := s.textAfter(r); file.Text == "" {
-		blanks[0].Value = shown
+func (s *Session) editFile(r *Result) {
+	file := s.try(s.world().Clone(), r.Text, sim.Minute).edit
+	if file == nil { // The command is going to say why.
+		s.runInShell(r, r.Text)
+		return
 	}
-	r.Command.Output = nil
+	blanks := []Blank{{Written: file.Path, Value: cmp.Or(file.Text, strings.Join(r.Step.Text, "\n"))}}
 	if r.block.unattended && blanks[0].Value == file.Text {
 		r.end(Skipped, msg.New("This file has to be edited by hand"))
-		s.doubtful = true
 		return
 	}
 	if !r.block.unattended && !s.ask(r, File, blanks) {
@@ -112,14 +113,11 @@ func (s *Session) editFile(r *Result, file *shell.Edit) {
 		return
 	}
 	s.runInShell(r, save.Text)
-	if r.Exit == 0 {
-		r.note(msg.New("Saved %s", file.Path))
+	switch {
+	case r.Exit != 0:
+	case r.block.unattended:
+		r.guess(msg.New("Saved %s, with the text that the page shows next", file.Path))
+	default:
+		r.remark(plan.Note, msg.New("Saved %s", file.Path))
 	}
-}
-
-func (s *Session) textAfter(r *Result) string {
-	if r.Command.Output != nil || r.block.Block < 0 {
-		return strings.Join(r.Command.Output, "\n")
-	}
-	return s.Tutorial.Blocks[r.block.Block].next
 }

@@ -1,3 +1,11 @@
+// Package tutorial runs the code blocks of somebody else's page in one simulated cluster. Runnable pages and
+// `etcdscope check` both use it, so they agree. There are three stages:
+//
+//  1. Package plan decides what to do with each command, without running anything.
+//  2. A Session carries out the steps one at a time, as a reader would, and records a Result for each.
+//  3. A Verdict compares that with what the step expects, with the help of package compare.
+//
+// Reading order: session.go, attempt.go, execute.go, result.go and verdict.go.
 package tutorial
 
 import (
@@ -7,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
 
 // Terminal is the block number of commands that a reader types, and Setup that of the Start's commands.
@@ -20,15 +29,17 @@ const (
 // Its commands are carried out by a coroutine, so that their code reads in order although a browser needs control back
 // every few milliseconds. Work resumes it. Between two calls, the host may let time pass in the run.
 type Session struct {
-	Tutorial *Tutorial
+	Plan     *plan.Plan
 	Attempts map[int]*Attempt // the latest of each block, including Setup
 	History  []*Result        // the latest commands, without the setup's
 	Question *Question        // that the current command is waiting on, or nil
 	Finished int              // how many attempts have ended, including the setup
 	Changes  int              // grows whenever any of the above changes
 
-	run   *run.Run
-	queue []*Attempt // the first is under way
+	run      *run.Run
+	queue    []*Attempt // the first is under way
+	latest   *Attempt   // that has begun
+	terminal *plan.Planner
 
 	resume  func() (struct{}, bool)
 	release func()
@@ -40,28 +51,29 @@ type Session struct {
 	printed    int                // how much of the console's output has been read
 	background []*Result
 	doubtful   bool
-	noted      map[string][2]int // the block and the line that each note came with first
-
-	hasUsedCluster bool // the reader has sent it a request
-	hasPackage     bool // the page has tried to install etcd with a package manager
+	noted      map[string]*plan.Step // that each of the shell's notes came with first
 
 	values      values
 	servers     map[string]*server // by the name that Docker or goreman has for them
-	gateways    []*gateway
-	watchPrompt *Result // an etcdctl watch -i, or nil
+	gateways    map[string]*Result // by port
+	watchPrompt *Result            // an etcdctl watch -i, or nil
 }
 
 // maxHistory is how many commands the terminal remembers.
 const maxHistory = 200
 
 // NewSession begins a tutorial in a new run of its Start's Config. The caller has to Close it.
-func NewSession(t *Tutorial, r *run.Run) *Session {
-	s := &Session{Tutorial: t, Attempts: map[int]*Attempt{}, run: r, listeners: map[uint64]*Result{},
-		noted: map[string][2]int{}, values: newValues(), servers: map[string]*server{}}
+func NewSession(p *plan.Plan, r *run.Run) *Session {
+	s := &Session{Plan: p, terminal: p.Terminal(), Attempts: map[int]*Attempt{}, run: r,
+		listeners: map[uint64]*Result{}, noted: map[string]*plan.Step{}, values: newValues(),
+		servers: map[string]*server{}, gateways: map[string]*Result{}}
 	s.resume, s.release = iter.Pull(s.follow)
 	s.enqueue(&Attempt{Block: Setup, unattended: true})
 	return s
 }
+
+// Latest returns the attempt that has begun last, or nil.
+func (s *Session) Latest() *Attempt { return s.latest }
 
 // Close ends the session.
 func (s *Session) Close() { s.release() }
@@ -169,27 +181,4 @@ func (s *Session) advance(w *world.World, step func(sim.Time, int) bool, limit s
 		step(to, portion)
 	}
 	return true
-}
-
-// Collect passes on what the run has printed since the last call.
-func (s *Session) Collect() {
-	all := s.world().Console().Printed()
-	for s.printed = max(s.printed, all.First()); s.printed < all.Len(); s.printed++ {
-		p := all.Ref(s.printed)
-		r := s.listeners[p.ID]
-		if r == nil {
-			continue
-		}
-		stdout, stderr, exit := p.Text()
-		r.print(stdout, false)
-		r.print(stderr, true)
-		for _, remark := range p.Remarks() {
-			r.note(remark)
-		}
-		if p.Done && r.state == Working {
-			r.Exit = exit
-		}
-		s.Changes++
-	}
-	s.reap()
 }

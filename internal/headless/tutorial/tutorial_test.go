@@ -10,12 +10,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/markdown"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // transcript follows a page, and writes down its start and each command's verdict, notes and first lines of output.
 func transcript(source string) string {
-	page, err := tutorial.Read(markdown.Read(source))
+	page, err := plan.Read(markdown.Read(source))
 	if err != nil {
 		return "error: " + err.Error() + "\n"
 	}
@@ -33,22 +34,24 @@ func transcript(source string) string {
 		}
 	}
 	say("start: ", page.Start.Settings)
-	say("  note: ", msg.Strings(page.Start.Notes)...)
+	say("  guess: ", msg.Strings(page.Start.Notes)...)
 	for i := range page.Blocks {
 		a := session.Attempts[i]
 		if a == nil {
 			continue
 		}
 		for _, r := range a.Results {
-			say(string(r.Verdict())+": ", strings.Join(strings.Fields(r.Text), " "))
+			v := r.FinalVerdict()
+			say(string(v.Status)+": ", strings.Join(strings.Fields(r.Text), " "))
 			printed := strings.Split(r.Printed(), "\n")
 			say("  | ", printed[:min(len(printed), 4)]...)
-			if !r.Why.IsZero() {
-				say("  why: ", r.Why.String())
+			if !v.Why.IsZero() {
+				say("  why: ", v.Why.String())
 			}
-			say("  mistake: ", msg.Strings(r.Mistakes)...)
-			say("  note: ", msg.Strings(r.Remarks())...)
-			if r.Doubtful {
+			for _, remark := range v.Remarks {
+				say("  "+string(remark.Kind)+": ", remark.Text.String())
+			}
+			if v.Doubtful {
 				say("  ", "doubtful")
 			}
 		}
@@ -67,7 +70,7 @@ func TestPages(t *testing.T) {
 }
 
 func TestAPageHasLimits(t *testing.T) {
-	got := transcript(strings.Repeat("```\netcdctl get a\n```\n", tutorial.MaxBlocks+1))
+	got := transcript(strings.Repeat("```\netcdctl get a\n```\n", plan.MaxBlocks+1))
 	if !strings.Contains(got, "a page can have 1000 code blocks") {
 		t.Error(got)
 	}
@@ -75,7 +78,7 @@ func TestAPageHasLimits(t *testing.T) {
 
 // "Open in simulator" shows every command of the run on its timeline.
 func TestLookingForAFileLeavesNoCommandInTheRun(t *testing.T) {
-	page, err := tutorial.Read(markdown.Read("```\netcdctl put a 1\ncd /tmp\n```"))
+	page, err := plan.Read(markdown.Read("```\netcdctl put a 1\ncd /tmp\n```"))
 	if err != nil {
 		t.Fatal(err)
 	}

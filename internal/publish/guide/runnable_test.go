@@ -5,20 +5,21 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // follow presses Run from top to bottom, and returns what the page's commands print.
 func follow(t *testing.T, p *Page) string {
 	t.Helper()
-	page := tutorial.Page{Config: p.runner().Config, Setup: p.runner().Setup}
+	page := plan.Page{Config: p.runner().Config, Setup: p.runner().Setup}
 	for _, f := range p.fences() {
 		if b := p.runnable(f); b != nil {
 			page.Config += b.config
-			page.Sources = append(page.Sources, tutorial.Source{Text: f.body, Force: true, On: b.on, Before: b.before})
+			page.Sources = append(page.Sources, plan.Source{Text: f.body, Force: true, On: b.on, Before: b.before})
 		}
 	}
-	read, err := tutorial.Read(page)
+	read, err := plan.Read(page)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,8 +32,9 @@ func follow(t *testing.T, p *Page) string {
 	for i := range page.Sources {
 		for _, r := range session.Attempts[i].Results {
 			printed.WriteString(r.Printed())
-			if r.Verdict() != tutorial.Ran || r.Mistakes != nil {
-				t.Errorf("block %d on %q: %s (%v)\n%s\n%s", i+1, r.Host, r.Verdict(), r.Reason(), r.Text, r.Printed())
+			v := r.FinalVerdict()
+			if v.Status != tutorial.Ran || v.Corrections() != nil {
+				t.Errorf("block %d on %q: %s (%v)\n%s\n%s", i+1, r.Host, v.Status, r.Reason(v), r.Text, r.Printed())
 			}
 		}
 	}

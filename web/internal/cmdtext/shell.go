@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -31,8 +32,8 @@ func AsSave(c script.Shell, file string) script.Shell {
 // SavedFile returns the name to show for the file that a command from AsSave writes, or "" for any other command.
 func SavedFile(c script.Command) string {
 	const nameMost = 40
-	shell, _ := c.(script.Shell)
-	first, _, _ := strings.Cut(shell.Text, "\n")
+	typed, _ := c.(script.Shell)
+	first, _, _ := strings.Cut(typed.Text, "\n")
 	_, quoted, _ := strings.Cut(first, savedComment)
 	name, _ := strconv.Unquote(quoted)
 	return naming.Verbatim(tr.Clip(name, nameMost))
@@ -44,62 +45,50 @@ func ShellLabel(c script.Shell) string {
 	if file := SavedFile(c); file != "" {
 		return tr.T("%s saved", file)
 	}
-	var commands [][]string
-	for _, words := range statements(Brief(c)) {
-		for len(words) > 0 && isPreamble(words[0]) {
-			words = words[1:]
+
+	var first []string
+	isPiped := false
+	calls := shell.OutlineOf(c.Text).Calls
+	for _, call := range calls {
+		words := programAndArguments(call)
+		switch {
+		case call.Substituted:
+			continue
+		case call.InLoop, first != nil && words != nil && !isPiped:
+			return tr.T("script")
+		case first == nil:
+			first = words
 		}
-		if len(words) > 0 {
-			commands = append(commands, words)
-		}
+		isPiped = call.Piped
 	}
-	if len(commands) == 0 {
+	substitutes := slices.ContainsFunc(calls, func(call shell.Call) bool { return call.Substituted })
+	switch {
+	case first == nil && !substitutes:
 		return ""
-	}
-	words := commands[0]
-	if len(commands) > 1 || strings.ContainsAny(words[0], "=$('\"") {
+	case first == nil, strings.Contains(first[0], "$"):
 		return tr.T("script")
 	}
 
-	label := path.Base(words[0])
-	if len(words) > 1 && strings.HasSuffix(label, "tl") && !strings.ContainsAny(words[1][:1], "-$") {
-		label += " " + words[1] // etcdctl, etcdutl, kubectl, systemctl and crictl have subcommands.
+	label := path.Base(first[0])
+	hasSubcommand := len(first) > 1 && first[1] != "" && !strings.ContainsAny(first[1][:1], "-$")
+	if hasSubcommand && strings.HasSuffix(label, "tl") { // etcdctl, etcdutl, kubectl, systemctl or crictl
+		label += " " + first[1]
 	}
 	return naming.Verbatim(tr.Clip(label, labelMost))
 }
 
-// isPreamble reports whether a word can come before a program's name, and runs nothing itself.
-func isPreamble(word string) bool {
-	assigns := strings.Contains(word, "=") && !strings.Contains(word, "$(") && !strings.Contains(word, "`")
-	return assigns || word == "export" || word == "sudo"
-}
-
-// statements splits a shell's text at semicolons and line ends, and then into words. It is only exact enough for a
-// label, and stops at a here-document.
-func statements(text string) (list [][]string) {
-	text, _, _ = strings.Cut(strings.ReplaceAll(text, "\\\n", ""), "<<")
-	for _, statement := range splitUnquoted(text, ";\n") {
-		if words := splitUnquoted(statement, " \t"); len(words) > 0 && words[0][0] != '#' {
-			list = append(list, words)
+// programAndArguments returns a call's words from its program's name on, or nil if it only sets variables.
+func programAndArguments(call shell.Call) (words []string) {
+	for _, w := range call.Words {
+		var text strings.Builder
+		for _, part := range w.Parts {
+			text.WriteString(part.Text)
+		}
+		word := text.String()
+		isPreamble := strings.Contains(word, "=") || word == "export" || word == "sudo"
+		if words != nil || !isPreamble {
+			words = append(words, word)
 		}
 	}
-	return list
-}
-
-func splitUnquoted(text, separators string) (parts []string) {
-	var quote rune
-	start := 0
-	for i, r := range text {
-		switch {
-		case r == quote:
-			quote = 0
-		case quote != 0:
-		case r == '"' || r == '\'':
-			quote = r
-		case strings.ContainsRune(separators, r):
-			parts = append(parts, text[start:i])
-			start = i + 1
-		}
-	}
-	return slices.DeleteFunc(append(parts, text[start:]), func(part string) bool { return part == "" })
+	return words
 }

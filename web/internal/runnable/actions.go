@@ -27,7 +27,7 @@ func (a Action) value() string {
 
 // Act carries out an action. Call Pass afterward.
 func (host *Host) Act(a Action) error {
-	if a.Block != tutorial.Terminal && (a.Block < 0 || a.Block >= len(host.session.Tutorial.Blocks)) {
+	if a.Block != tutorial.Terminal && (a.Block < 0 || a.Block >= len(host.session.Plan.Blocks)) {
 		return errors.New(tr.T("This block is no longer on the page."))
 	}
 	if len(a.value()) > codeblock.MaxBytes {
@@ -74,7 +74,7 @@ func (host *Host) Act(a Action) error {
 	case "view":
 		return host.show(a.value())
 	case "reset":
-		return host.start(host.session.Tutorial)
+		return host.start(host.session.Plan)
 	}
 	return nil
 }
@@ -85,7 +85,7 @@ func (host *Host) offerOrRun(a Action) {
 		return // It is an impatient second press.
 	}
 	isDone := func(earlier int) bool {
-		known := earlier >= 0 && earlier < len(s.Tutorial.Blocks) && earlier != a.Block
+		known := earlier >= 0 && earlier < len(s.Plan.Blocks) && earlier != a.Block
 		return !known || s.Attempts[earlier] != nil || s.Queued(earlier) || host.block(earlier).declined
 	}
 	for _, other := range host.blocks {
@@ -121,7 +121,7 @@ func (host *Host) commandsOf(number int) string {
 	if number < 0 {
 		return ""
 	}
-	b := &host.session.Tutorial.Blocks[number]
+	b := &host.session.Plan.Blocks[number]
 	if b.Commands == nil {
 		return strings.TrimSpace(b.Text)
 	}

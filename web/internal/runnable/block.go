@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -97,11 +96,12 @@ func (host *Host) outcome(number int) (nodes []h.Node) {
 	a := host.session.Attempts[number]
 	if a != nil {
 		for _, r := range a.Results {
-			if !r.Extra && !isSilentAssignment(r) {
+			if !r.IsPreparation() && !isSilentAssignment(r) {
 				nodes = h.List(nodes, host.resultNode(r, false))
 			}
 		}
-		nodes = h.List(host.preparation(a), nodes, host.questionNodes(number), host.footnotes(a, len(nodes) == 0))
+		nodes = h.List(host.preparation(a), nodes, host.questionNodes(number), host.footnotes(a, len(nodes) == 0),
+			overheardNodes(a))
 	}
 	if host.block(number).edited != "" {
 		nodes = h.List(nodes, note("", tr.T("You have edited this block."),
@@ -118,9 +118,10 @@ func (host *Host) preparation(a *tutorial.Attempt) []h.Node {
 	var nodes []h.Node
 	troubled := false
 	for _, r := range a.Results {
-		if r.Extra {
+		if r.IsPreparation() {
+			v := r.Verdict()
 			nodes = append(nodes, host.resultNode(r, false))
-			troubled = troubled || r.Status() == tutorial.Failed || r.Status() == tutorial.NotSimulated
+			troubled = troubled || v.Status == tutorial.Failed || v.Status == tutorial.NotSimulated && !v.Unproven
 		}
 	}
 	if nodes == nil {
@@ -133,15 +134,16 @@ func (host *Host) preparation(a *tutorial.Attempt) []h.Node {
 
 // isSilentAssignment reports whether a command has only set a variable, and there is nothing to say about it.
 func isSilentAssignment(r *tutorial.Result) bool {
-	commands := codeblock.Split(r.Text)
-	assigns := len(commands) == 1 && (commands[0].Program() == "" || commands[0].Program() == "export")
-	return assigns && r.Output == nil && r.Status() == tutorial.Ran && r.Remarks() == nil && r.Mistakes == nil
+	calls, v := r.Step.Syntax.Main(), r.Verdict()
+	assigns := len(calls) == 1 && (calls[0].Program() == "" || calls[0].Program() == "export")
+	return assigns && r.Output == nil && v.Status == tutorial.Ran && len(v.Remarks) == 0
 }
 
 // footnotes returns what there is to say about an attempt as a whole.
 func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) {
 	hasEnded := func(r *tutorial.Result) bool {
-		return (r.Output == nil || r.Extra) && r.Status() == tutorial.Ran && !r.IsServer()
+		v := r.Verdict()
+		return (r.Output == nil || r.IsPreparation()) && (v.Status == tutorial.Ran || v.Unproven) && !r.IsServer()
 	}
 	switch {
 	case !a.Done:
@@ -155,8 +157,8 @@ func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) 
 	if a.Ignored > 0 {
 		nodes = h.List(nodes, note(" er-warn", ignored(a.Ignored)))
 	}
-	if a.Done && slices.ContainsFunc(a.Results, isDoubtfulAnswer) {
-		nodes = h.List(nodes, note(" er-warn", cmdtext.Punctuated(tutorial.Doubt())))
+	for _, doubt := range doubts(a) {
+		nodes = h.List(nodes, note(" er-warn", doubt))
 	}
 	if a.Block == host.first {
 		nodes = h.List(nodes, host.startNotes())
@@ -164,10 +166,23 @@ func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) 
 	return nodes
 }
 
-// isDoubtfulAnswer reports whether the reader might wrongly take a result for what a real cluster would do.
-func isDoubtfulAnswer(r *tutorial.Result) bool {
-	status := r.Status()
-	return r.Doubtful && status != tutorial.NotSimulated && status != tutorial.Skipped && !isSilentAssignment(r)
+// doubts returns why the reader should not take a block's results for what a real cluster would do, each reason once.
+func doubts(a *tutorial.Attempt) (list []string) {
+	for _, r := range a.Results {
+		var doubt string
+		switch v := r.Verdict(); {
+		case v.Unproven:
+			doubt = cmdtext.Punctuated(v.Why)
+		case !r.Step.Unproven.IsZero() && r.Step.Runs():
+			doubt = cmdtext.Punctuated(r.Step.Unproven)
+		case v.Doubtful && !isSilentAssignment(r):
+			doubt = cmdtext.Punctuated(tutorial.Doubt())
+		}
+		if a.Done && doubt != "" && !slices.Contains(list, doubt) {
+			list = append(list, doubt)
+		}
+	}
+	return list
 }
 
 func ignored(lines int) string {
@@ -177,7 +192,7 @@ func ignored(lines int) string {
 
 // startNotes says what has been assumed about the cluster, and whether the page's setup has failed.
 func (host *Host) startNotes() (nodes []h.Node) {
-	for _, assumed := range host.session.Tutorial.Start.Notes {
+	for _, assumed := range host.session.Plan.Start.Notes {
 		nodes = append(nodes, note("", cmdtext.Punctuated(assumed)))
 	}
 	if err := host.session.SetupError(); err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 )
@@ -40,7 +41,7 @@ type Host struct {
 	screen screen
 }
 
-const noBlock = -3
+const noBlock = -4
 
 // block is what the reader has done to a block, beside running it.
 type block struct {
@@ -51,8 +52,8 @@ type block struct {
 }
 
 // Open reads a page and starts its cluster. View is the one to begin with, as a figure names it, or "".
-func Open(page tutorial.Page, view string) (*Host, error) {
-	t, err := tutorial.Read(page)
+func Open(page plan.Page, view string) (*Host, error) {
+	t, err := plan.Read(page)
 	if err != nil {
 		return nil, err
 	}
@@ -68,12 +69,12 @@ func Open(page tutorial.Page, view string) (*Host, error) {
 }
 
 // Update replaces the page with one that has more blocks at its end. The cluster stays as it is.
-func (host *Host) Update(page tutorial.Page) error {
-	t, err := tutorial.Read(page)
+func (host *Host) Update(page plan.Page) error {
+	t, err := plan.Read(page)
 	if err != nil {
 		return err
 	}
-	host.session.Tutorial = t
+	host.session.Plan = t
 	host.edits++
 	return nil
 }
@@ -81,7 +82,7 @@ func (host *Host) Update(page tutorial.Page) error {
 // Close ends the session.
 func (host *Host) Close() { host.session.Close() }
 
-func (host *Host) start(t *tutorial.Tutorial) error {
+func (host *Host) start(t *plan.Plan) error {
 	if err := host.play.Begin(t.Start.Config, nil); err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 )
@@ -22,9 +23,9 @@ var room = Room{Width: 400, Open: true, Home: "https://example.com/"}
 
 func open(t *testing.T, blocks ...string) *reader {
 	t.Helper()
-	var page tutorial.Page
+	var page plan.Page
 	for _, text := range blocks {
-		page.Sources = append(page.Sources, tutorial.Source{Text: text})
+		page.Sources = append(page.Sources, plan.Source{Text: text})
 	}
 	host, err := Open(page, "")
 	if err != nil {

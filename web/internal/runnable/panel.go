@@ -62,6 +62,9 @@ func (host *Host) terminal() h.Node {
 	for _, r := range history[max(len(history)-mostCommands, 0):] {
 		lines.Add(host.resultNode(r, true))
 	}
+	if a := host.session.Latest(); a != nil && a.Block == tutorial.Terminal {
+		lines.With(overheardNodes(a))
+	}
 	if a := host.session.Attempts[tutorial.Terminal]; a != nil && a.Ignored > 0 {
 		lines.Add(note(" er-warn", ignored(a.Ignored)))
 	}

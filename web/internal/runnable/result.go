@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/compare"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -53,31 +55,48 @@ func (host *Host) resultNode(r *tutorial.Result, inTerminal bool) h.Node {
 func (host *Host) needsEcho(r *tutorial.Result) bool {
 	a := host.session.Attempts[r.Block()]
 	isAsking := host.session.Question != nil && host.session.Question.Result == r
-	isChanged := a.Text != "" || r.Text != r.Command.Text && r.Replacements != nil
+	isChanged := a.Text != "" || r.Text != r.Step.Command.Text && len(r.Replacements) > 0
 	return !isAsking && (len(a.Results) > 1 || r.Host != "" || isChanged)
 }
 
 func render(r *tutorial.Result, echoed, inTerminal bool) h.Node {
-	v := verdictOf(r)
-	node := h.El("div", h.Key(resultID(r)), h.Class("er-result"), h.If(echoed, echo(r)), outputNode(r, inTerminal))
+	judged := r.Verdict()
+	v := verdictOf(r, judged)
+	node := h.El("div", h.Key(resultID(r)), h.Class("er-result"), h.If(echoed, echo(r)),
+		outputNode(r, judged.Status, inTerminal))
 	node.Unique = true
 	if v.text != "" {
 		stop := button("stop", tr.T("Stop"), h.Attr("value", resultID(r)), h.Label(tr.T("Stop %s", headline(r.Text))))
 		node.Add(h.El("p", h.Key("verdict"), h.Class("er-note"+v.class), h.El("span", v.text),
-			h.If(r.Status() == tutorial.Running, stop), h.If(r.IsServer() && !inTerminal, logButton())))
+			h.If(r.IsRunning(), stop), h.If(r.IsServer() && !inTerminal, logButton())))
 	}
 	if inTerminal && r.Block() != tutorial.Terminal { // Its notes are under its block.
 		return node
 	}
 
-	for _, mistake := range r.Mistakes {
-		node.Add(note(" er-warn", cmdtext.Punctuated(mistake)+" "+tr.T("It was corrected here.")))
-	}
-	for _, remark := range r.Remarks() {
-		node.Add(note("", cmdtext.Punctuated(remark)))
+	for _, remark := range judged.Remarks {
+		if remark.Kind == plan.Correction {
+			node.Add(note(" er-warn", cmdtext.Punctuated(remark.Text)+" "+tr.T("It was corrected here.")))
+		} else {
+			node.Add(note("", cmdtext.Punctuated(remark.Text)))
+		}
 	}
 	return node
 }
+
+// overheardNodes repeats what the watches of earlier blocks have printed, because those may be off the screen.
+func overheardNodes(a *tutorial.Attempt) (nodes []h.Node) {
+	for _, o := range a.Overheard {
+		output := h.El("pre", spans(compare.Piece{Text: o.Text}, false))
+		node := h.El("div", h.Key("overheard"+resultID(o.From)), h.Class("er-result er-overheard"),
+			note("", overheardLabel()), echo(o.From), h.El("div", h.Class("er-output er-follow"), h.TabStop(true), output))
+		node.Unique = true
+		nodes = append(nodes, node)
+	}
+	return nodes
+}
+
+func overheardLabel() string { return tr.T("Meanwhile, a command that is still running printed:") }
 
 func logButton() h.Node {
 	return button("view", tr.T("Show its log"), h.Attr("value", "logs"), h.Class("er-link"))
@@ -119,12 +138,13 @@ func echo(r *tutorial.Result) h.Node {
 
 type verdict struct{ class, text string }
 
-func verdictOf(r *tutorial.Result) verdict {
+func verdictOf(r *tutorial.Result, v tutorial.Verdict) verdict {
 	why := ""
-	if !r.Why.IsZero() {
-		why = cmdtext.Punctuated(r.Why)
+	if !v.Why.IsZero() {
+		why = cmdtext.Punctuated(v.Why)
 	}
-	switch status := r.Status(); {
+	switch status := v.Status; {
+	case v.Unproven: // Its block says so once.
 	case status == tutorial.Running && r.IsServer():
 		return verdict{" er-running", tr.T("etcd is running.")}
 	case status == tutorial.Running:
@@ -150,7 +170,7 @@ func verdictOf(r *tutorial.Result) verdict {
 }
 
 // outputNode returns what a command has printed. A server's log is folded away while all is well.
-func outputNode(r *tutorial.Result, inTerminal bool) any {
+func outputNode(r *tutorial.Result, status tutorial.Status, inTerminal bool) any {
 	const terminalLines = 200
 	pieces := r.Streams()
 	if pieces == nil {
@@ -169,24 +189,24 @@ func outputNode(r *tutorial.Result, inTerminal bool) any {
 	}
 
 	class := "er-output"
-	if r.Status() == tutorial.Running || r.Status() == tutorial.Stopped || r.IsServer() {
+	if status == tutorial.Running || status == tutorial.Stopped || r.IsServer() {
 		class += " er-follow"
 	}
 	output := h.El("div", h.Key("output"), h.Class(class), h.If(!inTerminal, h.TabStop(true)), pre)
 	if !r.IsServer() {
 		return output
 	}
-	return h.El("details", h.Key("log"), h.Flag("open", r.Exit != 0 && r.Status() != tutorial.Stopped),
+	return h.El("details", h.Key("log"), h.Flag("open", r.Exit != 0 && status != tutorial.Stopped),
 		h.El("summary", tr.T("What etcd printed")), output)
 }
 
 // lastLines keeps the end of some output, and reports whether it has dropped anything.
-func lastLines(pieces []tutorial.Piece, count int) (kept []tutorial.Piece, dropped bool) {
+func lastLines(pieces []compare.Piece, count int) (kept []compare.Piece, dropped bool) {
 	for i, p := range slices.Backward(pieces) {
 		lines := strings.SplitAfter(strings.TrimSuffix(p.Text, "\n"), "\n")
 		if len(lines) > count {
 			p.Text = strings.Join(lines[len(lines)-count:], "")
-			return slices.Concat([]tutorial.Piece{p}, pieces[i+1:]), true
+			return slices.Concat([]compare.Piece{p}, pieces[i+1:]), true
 		}
 		count -= len(lines)
 	}
@@ -194,7 +214,7 @@ func lastLines(pieces []tutorial.Piece, count int) (kept []tutorial.Piece, dropp
 }
 
 // spans splits output into runs of lines that look alike.
-func spans(p tutorial.Piece, isLog bool) (nodes []h.Node) {
+func spans(p compare.Piece, isLog bool) (nodes []h.Node) {
 	var run strings.Builder
 	class := ""
 	flush := func() {

@@ -148,7 +148,10 @@ func (host *Host) announce() string {
 		if !r.IsServer() {
 			parts = append(parts, tr.Clip(r.Printed(), most))
 		}
-		parts = append(parts, verdictOf(r).text)
+		parts = append(parts, verdictOf(r, r.Verdict()).text)
+	}
+	for _, o := range a.Overheard {
+		parts = append(parts, overheardLabel(), tr.Clip(o.Text, most))
 	}
 	if text := strings.TrimSpace(strings.Join(parts, " ")); text != "" {
 		return tr.Clip(text, 2*most)

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
 
 var (
@@ -18,7 +18,7 @@ var (
 )
 
 // ReadHTML returns the page in an HTML file that a person has written. It does not know any highlighter's markup.
-func ReadHTML(source string) tutorial.Page {
+func ReadHTML(source string) plan.Page {
 	r := &reader{}
 	r.readHTML(strings.ReplaceAll(source, "\r\n", "\n"), 1)
 	return r.page

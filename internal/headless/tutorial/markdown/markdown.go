@@ -1,5 +1,5 @@
 // Package markdown finds a tutorial's code blocks and settings in its source, as static/runnable/page.js does in the
-// rendered page. It is apart from package tutorial so that the browser's engine needs no Markdown parser.
+// rendered page. It is apart from package plan so that the browser's engine needs no Markdown parser.
 package markdown
 
 import (
@@ -12,7 +12,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
-	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
 
 var (
@@ -21,13 +21,13 @@ var (
 )
 
 type reader struct {
-	page  tutorial.Page
+	page  plan.Page
 	open  []map[string]string // the data-etcd attributes of each element that is open, outermost first
 	intro strings.Builder
 }
 
 // Read returns the page in a Markdown file. Any text is valid.
-func Read(source string) tutorial.Page {
+func Read(source string) plan.Page {
 	source = strings.ReplaceAll(source, "\r\n", "\n")
 	header := frontMatter.FindString(source)
 	r := &reader{}
@@ -71,7 +71,7 @@ func (r *reader) read(source []byte, skipped int) {
 }
 
 func (r *reader) addBlock(code string, line int) {
-	s := tutorial.Source{Text: code, Line: line, Intro: r.intro.String()}
+	s := plan.Source{Text: code, Line: line, Intro: r.intro.String()}
 	r.intro.Reset()
 	for _, attributes := range r.open {
 		for name, value := range attributes {

@@ -1,21 +1,15 @@
-package tutorial
+package plan
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/lazy"
-	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
 // A page that lists no members may still use one host in two ways, such as with ssh and as an endpoint. Both have to
 // mean the same member, so a ready cluster is given the page's hosts.
-
-var (
-	hostLoop       = lazy.Regexp(`(?s)\bfor (\w+) in ([\w. -]+)[;\n].*?\bssh +(?:[\w.-]+@)?"?\$\{?(\w+)\}?"? .*etcd`)
-	searchesRoster = lazy.Regexp(`member list[^\n]*\| *(?:grep|awk)[^\n]*\d\.\d`)
-)
 
 // machines returns a member for each of the page's hosts, or nil if nothing depends on which is which.
 func (s *survey) machines() (list []member) {
@@ -28,20 +22,20 @@ func (s *survey) machines() (list []member) {
 	}
 	isEndpoint := func(host string) bool { return slices.ContainsFunc(endpoints, sameHostAs(host)) }
 	for _, c := range s.commands {
-		words := firstWords(c.Text).Bare()
-		remote := remoteHosts(words)
-		if words.Program() == "ssh" && (strings.Contains(c.Text, " etcd") || slices.ContainsFunc(remote, isEndpoint)) {
+		remote := remoteHosts(c.First().Words)
+		isAboutEtcd := strings.Contains(c.Text, " etcd")
+		if c.First().Is("ssh") && (isAboutEtcd || slices.ContainsFunc(remote, isEndpoint)) {
 			visited = append(visited, remote...)
 		}
-		if m := hostLoop().FindStringSubmatch(c.Text); m != nil && m[1] == m[3] {
-			looped = append(looped, strings.Fields(m[2])...)
+		if isAboutEtcd {
+			looped = append(looped, loopedHosts(c.Syntax)...)
 		}
 	}
 
 	hosts := distinctHosts(slices.Concat(looped, endpoints, visited), s.addsFirst)
 	isListed := func(host string) bool { return slices.ContainsFunc(hosts, sameHostAs(host)) }
 	usesBoth := endpoints != nil && slices.ContainsFunc(visited, isListed)
-	if looped == nil && !usesBoth && !searchesRoster().MatchString(s.typed) {
+	if looped == nil && !usesBoth && !slices.ContainsFunc(s.commands, searchesMembers) {
 		return nil
 	}
 	if len(hosts) == 0 || len(hosts) > most || slices.ContainsFunc(hosts, machineName().MatchString) {
@@ -62,11 +56,35 @@ func (s *survey) machines() (list []member) {
 	return list
 }
 
+// loopedHosts returns the values of a for loop that logs in to each of them.
+func loopedHosts(command *codeblock.Syntax) (hosts []string) {
+	for _, loop := range command.Loops {
+		logsIn := func(words codeblock.Words) bool {
+			host := strings.NewReplacer("{", "", "}", "").Replace(words.Operands().At(0))
+			return words.Is("ssh") && strings.HasSuffix(host, "$"+loop.Variable)
+		}
+		for _, w := range loop.Values {
+			if plainHost().MatchString(w.Text) && anyCall(command.Calls, logsIn) {
+				hosts = append(hosts, w.Text)
+			}
+		}
+	}
+	return hosts
+}
+
+// searchesMembers reports whether a command looks for an address in the member list.
+func searchesMembers(c surveyed) bool {
+	searches := func(words codeblock.Words) bool {
+		return isAny(words, "grep", "awk") && ipAddress().MatchString(words.Join())
+	}
+	return anyCall(c.runs, calling("etcdctl", "member", "list")) && anyCall(c.runs, searches)
+}
+
 // addsFirst reports whether the page first mentions a host when it adds it as a member.
 func (s *survey) addsFirst(host string) bool {
 	for _, c := range s.commands {
-		if replaceWord(c.Text, host, "") != c.Text {
-			return strings.Contains(c.Text, "member add")
+		if ContainsWord(c.Text, host) {
+			return anyCall(c.runs, calling("etcdctl", "member", "add"))
 		}
 	}
 	return false
@@ -95,22 +113,4 @@ func distinctHosts(all []string, leaveOut func(string) bool) (hosts []string) {
 	}
 	slices.Sort(hosts)
 	return hosts
-}
-
-var guessedHost = lazy.Regexp(`^Using (n\d) for [\w.-]+$`)
-
-// doubtMergedHosts warns if ssh has taken several hosts for the same machine.
-func (s *Session) doubtMergedHosts(r *Result) {
-	var machines []string
-	for _, note := range r.Notes {
-		m := guessedHost().FindStringSubmatch(note.String())
-		if m == nil {
-			continue
-		}
-		if slices.Contains(machines, m[1]) {
-			r.end(NotSimulated, msg.New("Several hosts were taken for the same machine. Call them n1, n2 and n3"))
-			return
-		}
-		machines = append(machines, m[1])
-	}
 }

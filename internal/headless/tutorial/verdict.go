@@ -1,0 +1,281 @@
+package tutorial
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/compare"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// Comparing a result with what its step expects. Nothing in this file changes either.
+
+// Status is how a command has turned out so far. The values appear in the JSON of `etcdscope check`.
+type Status string
+
+// The statuses.
+const (
+	Working      Status = "working" // the session is waiting for it
+	Running      Status = "running" // it goes on in the background, as a watch or a server does
+	Ran          Status = "ran"     // it succeeded, or failed as the page says that it does
+	Differs      Status = "differs" // it printed something other than the page shows
+	Failed       Status = "failed"
+	NotSimulated Status = "not-simulated"
+	Skipped      Status = "skipped" // it is not needed here, or lacks a value
+	Stopped      Status = "stopped"
+)
+
+// Verdict is what a result amounts to.
+type Verdict struct {
+	Status Status
+	// Why is the reason for the status, unless the command's own output says it.
+	Why msg.Text
+	// Unproven is set if the status is NotSimulated although the command has run without a fault.
+	Unproven bool
+	// Doubtful is set if an earlier command was not simulated, so that a real cluster may answer differently.
+	Doubtful bool
+	Remarks  []plan.Remark
+}
+
+// Doubt is the warning for a Verdict that is Doubtful.
+func Doubt() msg.Text {
+	return msg.New("An earlier command was not simulated, so a real cluster may answer differently")
+}
+
+// Verdict judges a command while the reader is still following the page.
+func (r *Result) Verdict() Verdict { return r.complete(r.outcome()) }
+
+// FinalVerdict is for a page that has been run to its end, when a watch has printed all that it is going to.
+func (r *Result) FinalVerdict() Verdict {
+	v := r.outcome()
+	// A watch that the reader would have stopped by now is canceled when a later block takes the quorum away.
+	wasCanceled := r.outlivedBlock && strings.Contains(r.Printed(), "canceled (etcdserver: no leader)")
+	if v.Status == Running || v.Status == Stopped || v.Status == Failed && wasCanceled {
+		v = r.outcomeWhileRunning()
+	}
+	return r.complete(v)
+}
+
+// complete adds what does not depend on how the command has ended.
+func (r *Result) complete(v Verdict) Verdict {
+	if v.Status == Ran && !r.Step.Unproven.IsZero() {
+		v.Status, v.Why, v.Unproven = NotSimulated, r.Step.Unproven, true
+	}
+	v.Doubtful = r.doubtful && v.Status != NotSimulated && v.Status != Skipped
+
+	var remarks []plan.Remark
+	for _, replaced := range r.Replacements {
+		remarks = append(remarks, replaced.Remark())
+	}
+	v.Remarks = slices.Concat(remarks, r.Step.Remarks, r.remarks, v.Remarks)
+	if r.Exit == 0 && v.Status != Failed && !r.IsServer() { // A note that would apply to every command is made once.
+		v.Remarks = slices.DeleteFunc(v.Remarks, func(remark plan.Remark) bool {
+			return slices.Contains(r.repeated, remark.Text.String())
+		})
+	}
+	concernsLease := strings.Contains(r.Text, r.expiredLease) || r.Output == nil
+	if r.expiredLease != "" && concernsLease && (v.Status == Failed || v.Status == Differs) {
+		v.Remarks = append(v.Remarks, plan.Remark{Kind: plan.Note, Text: msg.New("Lease %s has expired, along with its "+
+			"keys, because time passes here as on a real cluster. Run its block again", r.expiredLease)})
+	}
+	return v
+}
+
+func (r *Result) outcome() Verdict {
+	if r.state != Ran {
+		return Verdict{Status: r.state, Why: r.why}
+	}
+	problem := r.problem()
+	switch {
+	case slices.ContainsFunc(r.Output, isRefusal):
+		return Verdict{Status: NotSimulated}
+	case r.mergesHosts():
+		return Verdict{Status: NotSimulated,
+			Why: msg.New("Several hosts were taken for the same machine. Call them n1, n2 and n3")}
+	case r.foundNothing():
+		v := r.compared(false)
+		v.Remarks = []plan.Remark{{Kind: plan.Note, Text: msg.New("grep found no match")}}
+		return v
+	case r.Exit != 0 || problem != "":
+		return r.outcomeOfFailure(problem)
+	case r.serverDied && !plan.ShowsError(r.Step.Shown):
+		return Verdict{Status: Failed, Why: msg.New("etcd exited right after it was started. To see why, run: " +
+			"journalctl -u etcd")}
+	case r.Step.Failure == plan.Required, r.showsExit():
+		return Verdict{Status: Failed, Why: msg.New("It succeeded, although the page says that it fails")}
+	}
+	return r.compared(false)
+}
+
+var (
+	// misuse matches the errors that nothing but a command's own text can cause.
+	misuse = lazy.Regexp(`flag provided but not defined|unknown (?:flag|command|shorthand)|invalid value`)
+	// absence matches those that a command which was not simulated could have prevented, by making or starting something.
+	absence = lazy.Regexp(`(?i)no such|not ?found|not exist|not loaded|cannot access|not running|refused|deadline exceeded|` +
+		`unhealthy|unable to|empty|requires|needs`)
+)
+
+func (r *Result) outcomeOfFailure(problem string) Verdict {
+	shown, isMisuse := r.Step.Shown, misuse().MatchString(r.Printed())
+	switch {
+	case r.isShownToFail():
+		return r.compared(false)
+	case shown == nil && r.Step.Failure == plan.Required && !isMisuse:
+		return Verdict{Status: Ran}
+	case shown == nil && r.Step.Failure == plan.Possible && !isMisuse:
+		return Verdict{Status: Ran, Remarks: []plan.Remark{{Kind: plan.Guess, Rule: "failure",
+			Text: msg.New("A comment next to this speaks of an error, so its failure was accepted")}}}
+	case plan.ShowsError(shown):
+		return Verdict{Status: Differs}
+	case r.afterGap && !isMisuse && absence().MatchString(r.Printed()):
+		return Verdict{Status: NotSimulated, Why: msg.New("It probably depends on an earlier command that was not simulated")}
+	case r.Exit == 0:
+		return Verdict{Status: Failed, Why: msg.Raw(problem)}
+	}
+	return Verdict{Status: Failed}
+}
+
+// isShownToFail reports whether the page has the command's error.
+func (r *Result) isShownToFail() bool {
+	if r.showsExit() {
+		return true
+	}
+	errors := r.linesOf(true)
+	if errors == nil { // They may have been sent to standard output.
+		return plan.ShowsError(r.Step.Shown) || r.Exit == 0 && r.Step.Shown != nil
+	}
+	return slices.ContainsFunc(errors, func(line string) bool { return compare.Shows(r.Step.Shown, line, r.context) })
+}
+
+func (r *Result) showsExit() bool {
+	return slices.ContainsFunc(r.Step.Shown, exitCode().MatchString)
+}
+
+var (
+	exitCode = lazy.Regexp(`^exit [1-9]\d*\s*$`)
+	// The ways in which etcd's tools, curl and the usual programs report an error.
+	errorLine = lazy.Regexp(`^(?:Error\b|error: |curl: \(\d+\))|: No such file or directory$`)
+	// curl exits with 0 after these.
+	errorAnswer = lazy.Regexp(`^(?:\{"(?:error|code)":|404 page not found|Not Found$|Method Not Allowed|` +
+		`Client sent an HTTP request to an HTTPS server)`)
+)
+
+// problem returns an error that the exit code has hidden, as that of a pipeline or a loop does. It returns "" if there
+// is none, or if the command is prepared for errors.
+func (r *Result) problem() string {
+	calls := r.Step.Calls
+	if r.IsServer() || slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Tested }) {
+		return ""
+	}
+	errors := r.linesOf(true)
+	if at := slices.IndexFunc(errors, errorLine().MatchString); at >= 0 {
+		return errors[at]
+	}
+	if slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Is("curl") }) {
+		answers := r.linesOf(false)
+		if at := slices.IndexFunc(answers, errorAnswer().MatchString); at >= 0 {
+			return answers[at]
+		}
+	}
+	return ""
+}
+
+// foundNothing reports whether a command has ended with 1 only because its grep had no match.
+func (r *Result) foundNothing() bool {
+	calls := r.Step.Calls
+	if r.Exit != 1 || len(r.Output) > 0 || len(calls) == 0 {
+		return false
+	}
+	isPipeline := !slices.ContainsFunc(calls[:len(calls)-1], func(c codeblock.Call) bool {
+		return c.Silenced || !c.Piped && !c.Substituted
+	})
+	last := calls[len(calls)-1]
+	return isPipeline && (last.Is("grep") || last.Is("egrep"))
+}
+
+// mergesHosts reports whether ssh has taken several hosts for the same machine.
+func (r *Result) mergesHosts() bool {
+	var machines []string
+	for _, remark := range r.remarks {
+		text := remark.Text
+		if text.Template != pairedHost || strings.Contains(fmt.Sprint(text.Args[1]), ":") {
+			continue
+		}
+		machine := fmt.Sprint(text.Args[0])
+		if slices.Contains(machines, machine) {
+			return true
+		}
+		machines = append(machines, machine)
+	}
+	return false
+}
+
+// outcomeWhileRunning judges a command that has not ended by itself.
+func (r *Result) outcomeWhileRunning() Verdict {
+	switch {
+	case r.IsServer() && r.showsExit():
+		return Verdict{Status: Differs}
+	case r.IsServer():
+		return Verdict{Status: Ran}
+	case !r.Step.Endless && r.state == Running:
+		return Verdict{Status: Failed, Why: unfinished(r.Step.Patience)}
+	case r.unanswered && r.linesOf(false) == nil:
+		return Verdict{Status: Failed, Why: msg.New("etcd never answered this")}
+	case r.problem() != "" && !r.outlivedBlock && !r.isShownToFail():
+		return Verdict{Status: Failed, Why: msg.Raw(r.problem())}
+	}
+	return r.compared(true)
+}
+
+func (r *Result) compared(running bool) Verdict {
+	context := r.context
+	context.Running = running
+	switch shown := r.Step.Shown; {
+	case shown == nil:
+	case r.Clipped || max(r.lines, len(shown)) > compare.MaxLines:
+		return Verdict{Status: NotSimulated, Unproven: true, Why: msg.New("The output was not compared, because it has "+
+			"more than %d lines or %d KiB", compare.MaxLines, MaxOutputBytes>>10)}
+	case !compare.Matches(shown, r.Output, context):
+		return Verdict{Status: Differs}
+	}
+	return Verdict{Status: Ran}
+}
+
+// isRefusal reports whether the simulator is speaking, and not the program.
+func isRefusal(p compare.Piece) bool {
+	return p.Stderr && strings.Contains("\n"+p.Text, "\netcdscope: ")
+}
+
+// Reason returns why a command did not succeed: the verdict's reason, or else the program's error.
+func (r *Result) Reason(v Verdict) msg.Text {
+	if !v.Why.IsZero() {
+		return v.Why
+	}
+	reason := ""
+	for _, p := range r.Streams() {
+		for line := range strings.Lines(p.Text) {
+			isFinal := strings.HasPrefix(reason, "Error") || strings.HasPrefix(reason, "etcdscope: ")
+			if p.Stderr && !isFinal && strings.TrimSpace(line) != "" {
+				reason = strings.TrimSpace(line)
+			}
+		}
+	}
+	if reason != "" {
+		return msg.Raw(strings.TrimPrefix(reason, "etcdscope: "))
+	}
+	return msg.New("exit code %d", r.Exit)
+}
+
+// Corrections returns the mistakes in the page's text that would trip a reader.
+func (v Verdict) Corrections() (list []msg.Text) {
+	for _, remark := range v.Remarks {
+		if remark.Kind == plan.Correction {
+			list = append(list, remark.Text)
+		}
+	}
+	return list
+}
