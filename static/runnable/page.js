@@ -16,9 +16,6 @@ import { codeOf, frameOf, isGutter } from './markup.js';
 /** The tag that has loaded the script. */
 const script = document.currentScript;
 
-/** The size of the longest block, as in codeblock.MaxBytes. */
-const longest = 64 << 10;
-
 /**
  * Returns a setting. An element of the page takes precedence over the script tag, which all pages may share.
  * @param {string} name
@@ -48,7 +45,7 @@ export function findBlocks() {
   /** @type {Block[]} */
   const blocks = elements.map(pre => {
     const text = codeOf(pre).replace(/^\n+/, '');
-    const skip = Boolean(pre.closest('[data-etcd-skip]')) || text.length > longest;
+    const skip = Boolean(pre.closest('[data-etcd-skip]'));
     const force = !skip && Boolean(pre.closest('[data-etcd-run]'));
     return { pre, frame: pre, text, skip, force, runnable: false };
   });

@@ -61,7 +61,7 @@ func transcript(source string) string {
 
 // In the files, a page's blank lines are written as a dot, because a blank line would end it.
 func TestPages(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+	datadriven.Walk(t, "testdata/pages", func(t *testing.T, path string) {
 		t.Parallel()
 		datadriven.RunTest(t, path, func(_ *testing.T, d *datadriven.TestData) string {
 			return transcript(strings.ReplaceAll(d.Input, "\n.\n", "\n\n"))

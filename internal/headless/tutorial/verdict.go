@@ -100,7 +100,7 @@ func (r *Result) outcome() Verdict {
 		v := r.compared(false)
 		v.Remarks = []plan.Remark{{Kind: plan.Note, Text: msg.New("grep found no match")}}
 		return v
-	case r.Exit != 0 || problem != "":
+	case r.Exit != 0 || !problem.IsZero():
 		return r.outcomeOfFailure(problem)
 	case r.serverDied && !plan.ShowsError(r.Step.Shown):
 		return Verdict{Status: Failed, Why: msg.New("etcd exited right after it was started. To see why, run: " +
@@ -119,7 +119,7 @@ var (
 		`unhealthy|unable to|empty|requires|needs`)
 )
 
-func (r *Result) outcomeOfFailure(problem string) Verdict {
+func (r *Result) outcomeOfFailure(problem msg.Text) Verdict {
 	shown, isMisuse := r.Step.Shown, misuse().MatchString(r.Printed())
 	switch {
 	case r.isShownToFail():
@@ -134,7 +134,7 @@ func (r *Result) outcomeOfFailure(problem string) Verdict {
 	case r.afterGap && !isMisuse && absence().MatchString(r.Printed()):
 		return Verdict{Status: NotSimulated, Why: msg.New("It probably depends on an earlier command that was not simulated")}
 	case r.Exit == 0:
-		return Verdict{Status: Failed, Why: msg.Raw(problem)}
+		return Verdict{Status: Failed, Why: problem}
 	}
 	return Verdict{Status: Failed}
 }
@@ -164,24 +164,33 @@ var (
 		`Client sent an HTTP request to an HTTPS server)`)
 )
 
-// problem returns an error that the exit code has hidden, as that of a pipeline or a loop does. It returns "" if there
+// problem returns an error that the exit code has hidden, as that of a pipeline or a loop does. It is empty if there
 // is none, or if the command is prepared for errors.
-func (r *Result) problem() string {
+func (r *Result) problem() msg.Text {
 	calls := r.Step.Calls
 	if r.IsServer() || slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Tested }) {
-		return ""
+		return msg.Text{}
 	}
 	errors := r.linesOf(true)
 	if at := slices.IndexFunc(errors, errorLine().MatchString); at >= 0 {
-		return errors[at]
+		return msg.Raw(errors[at])
+	}
+	answers := r.linesOf(false)
+	if slices.Contains(answers, "COMMANDS:") && slices.ContainsFunc(calls, namesSubcommand) {
+		return msg.New("etcdctl printed its help, because it has no such subcommand")
 	}
 	if slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Is("curl") }) {
-		answers := r.linesOf(false)
 		if at := slices.IndexFunc(answers, errorAnswer().MatchString); at >= 0 {
-			return answers[at]
+			return msg.Raw(answers[at])
 		}
 	}
-	return ""
+	return msg.Text{}
+}
+
+// namesSubcommand reports whether a call asks for more than help. A real etcdctl member lst exits with 0 too.
+func namesSubcommand(c codeblock.Call) bool {
+	isTool := c.Is("etcdctl") || c.Is("etcdutl")
+	return isTool && len(c.Operands()) > 1 && !c.Has("help", "-h", "--help")
 }
 
 // foundNothing reports whether a command has ended with 1 only because its grep had no match.
@@ -225,8 +234,8 @@ func (r *Result) outcomeWhileRunning() Verdict {
 		return Verdict{Status: Failed, Why: unfinished(r.Step.Patience)}
 	case r.unanswered && r.linesOf(false) == nil:
 		return Verdict{Status: Failed, Why: msg.New("etcd never answered this")}
-	case r.problem() != "" && !r.outlivedBlock && !r.isShownToFail():
-		return Verdict{Status: Failed, Why: msg.Raw(r.problem())}
+	case !r.problem().IsZero() && !r.outlivedBlock && !r.isShownToFail():
+		return Verdict{Status: Failed, Why: r.problem()}
 	}
 	return r.compared(true)
 }

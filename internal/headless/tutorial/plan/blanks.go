@@ -205,6 +205,9 @@ func (p *Planner) findVariables(s *Step) {
 		}
 		b := s.blankAt(at, at+len(written), Variable)
 		b.Variable, b.isSet = name, scope.IsSet(name)
+		if b.Kind == "lease" && p.progress.keepsLease && !b.isSet { // The page means its own variable, and has missed it.
+			b.Kind = ""
+		}
 		s.addBlank(b)
 	}
 }

@@ -92,6 +92,20 @@ func (p *Planner) checkSudo(s *Step) {
 	}
 }
 
+// checkScheme points out an endpoint such as tcp://HOST, because the simulator ignores any scheme but https.
+func (p *Planner) checkScheme(s *Step) {
+	for _, c := range s.Calls {
+		for endpoint := range strings.SplitSeq(c.Flag("--endpoints"), ",") {
+			scheme, _, isURL := strings.Cut(strings.ToLower(endpoint), "://")
+			isKnown := slices.Contains([]string{"http", "https", "unix", "unixs"}, scheme) || strings.ContainsAny(scheme, "$<")
+			if needsCluster(c.Words) && isURL && !isKnown {
+				s.remark(Correction, msg.New("A real etcdctl cannot connect to %s. Use http:// or https://", endpoint))
+				return
+			}
+		}
+	}
+}
+
 // useSynonyms rewrites a command into an equivalent that the shell has.
 func (p *Planner) useSynonyms(s *Step) {
 	if alias := asAlias(s.Syntax); alias != "" {

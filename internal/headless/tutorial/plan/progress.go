@@ -16,6 +16,7 @@ type progress struct {
 	backup     string   // the file that it has saved last
 	locks      []string // that it holds
 
+	keepsLease  bool // it has put a lease's ID in a variable
 	usedCluster bool // it has sent a request
 	installing  bool // the current block has downloaded something
 	hasPackage  bool // it has installed etcd with a package manager
@@ -72,6 +73,8 @@ func (p *Planner) advance(s *Step) {
 		switch operands := c.Operands(); {
 		case c.Is("etcdctl", "snapshot", "save"):
 			g.backup = operands.At(2)
+		case c.Is("etcdctl", "lease") && c.Substituted:
+			g.keepsLease = true
 		case c.Is("etcdctl", "lock") && s.Endless:
 			g.locks = push(g.locks, operands.At(1))
 		case c.Is("etcdctl", "member", "add"):

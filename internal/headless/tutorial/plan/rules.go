@@ -29,6 +29,7 @@ var rules = []rule{
 	{"typography", inBlock | Setup, (*Planner).correctTypography},
 	{"etcdutl", inBlock | Setup, (*Planner).moveToEtcdutl},
 	{"sudo", anywhere, (*Planner).checkSudo},
+	{"scheme", inBlock, (*Planner).checkScheme},
 	{"synonym", inBlock | Setup, (*Planner).useSynonyms},
 	{"ellipsis", inBlock | Typed, (*Planner).repeatConnection},
 
