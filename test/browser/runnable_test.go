@@ -102,7 +102,8 @@ func TestRunnablePageByMouse(t *testing.T) {
 	p.prints(1, "1 earlier block")
 	p.press(1, ".er-primary")
 	p.prints(0, "PUT\ntea\n<img src=x>")
-	p.holds("output is text", "!slot(0).querySelector('img') && !panel().querySelector('img')")
+	p.prints(1, "PUT\ntea\n<img src=x>")
+	p.holds("output is text", "[slot(0), slot(1), panel()].every(root => !root.querySelector('img'))")
 	p.holds("the panel is beside the text",
 		"box(document.querySelector('pre')).right < box(panel().querySelector('.er-panel')).left")
 	p.press(0, "[data-action=stop]")

@@ -51,6 +51,8 @@ func TestCheckExitCodes(t *testing.T) {
 		{"```\n$ etcdctl get a\na\nb\n```", []string{"-setup", "etcdctl put a c"}, bad},
 		{"```\netcdctl get a\n```", []string{"-config", "members=99"}, usage},
 		{"", []string{"missing.md"}, usage},
+		{"```\netcdctl get a\n```", []string{"-plan", "-json"}, usage},
+		{"```\netcdctl compact 99\n```", []string{"-plan"}, ok},
 	} {
 		if code, out, errs := terminal(c.text, append([]string{"check", "-"}, c.args...)...); code != c.want {
 			t.Errorf("%q with %v: exit code %d, want %d\n%s%s", c.text, c.args, code, c.want, out, errs)
@@ -75,5 +77,52 @@ func TestCheckKeepsEscapeSequencesOffTheTerminal(t *testing.T) {
 	_, out, _ := terminal("```\n$ etcdctl put a b\n\x1b[2JOK\n```", "check", "-")
 	if strings.Contains(out, "\x1b") || !strings.Contains(out, "[2JOK") {
 		t.Errorf("%q", out)
+	}
+}
+
+func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
+	for page, admission := range map[string]string{
+		"```\n$ etcdctl put a b\nOK\n```": "",
+		"```\n$ etcdctl lease grant 9\nlease 694d77aa9e38260f granted with TTL(9s)\n" +
+			"$ etcdctl lease revoke 694d77aa9e38260f\n```": "",
+		"<div data-etcd-skip>\n\n```\netcdctl get\n```\n</div>": "",
+
+		"```\netcdctl put <key> b\n```":                     "guess: In place of <key>",
+		"```\nsudo apt install etcd\netcdctl put a b\n```":  "-:2: skipped: sudo apt install etcd",
+		"```\netcdctl make-mirror b:2379\n```":              "not simulated",
+		"```\n$ etcdctl get a\na\nb\n```":                   "guess: The page reads keys that it never writes",
+		"```\netcdctl --endpoints db:2379 get a\n```":       "guess: Using n1 for db:2379",
+		"```\nprepare\netcdctl get a\n```":                  "skipped: prepare",
+		"```\nUsage: below\netcdctl get\n```":               "-:2: left out",
+		"```\n# The error is fine.\netcdctl compact 9\n```": "guess: A comment next to this",
+	} {
+		code, out, _ := terminal(page, "check", "-")
+		strict, _, _ := terminal(page, "check", "-strict", "-")
+		if code != ok || (strict == ok) != (admission == "") || !strings.Contains(out, admission) {
+			t.Errorf("%q: exit code %d, and %d with -strict. Want %q in:\n%s", page, code, strict, admission, out)
+		}
+	}
+}
+
+func TestCheckReportsWhatExceedsALimit(t *testing.T) {
+	for page, want := range map[string]string{
+		"```\netcdctl put a b\n" + strings.Repeat("# A comment.\n", 6000) + "```": "failed: etcdctl put a b\n" +
+			"    This block is longer than 64 KiB",
+		"```\n$ etcdctl put a \"$(seq 5000)\"\n$ etcdctl get a\na\nwrong\n```": "The output was not compared",
+	} {
+		if code, out, _ := terminal(page, "check", "-strict", "-"); code != bad || !strings.Contains(out, want) {
+			t.Errorf("exit code %d, want %q in:\n%.500s", code, want, out)
+		}
+	}
+}
+
+func TestThePlanNamesItsRules(t *testing.T) {
+	_, out, _ := terminal("```\nsudo apt install etcd\netcdctl get –prefix a\netcdctl watch <key>\n"+
+		"docker compose up\netcdctl put a b\n```", "check", "-plan", "-")
+	for _, want := range []string{"-:2: skip [installation]: ", "-:3: run as corrected [typography]: ", "-:4: ask: ",
+		"needs a value: <key>\n    keeps running", "-:5: not simulated [own-cluster]: ", "counts only if it fails"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("want %q in:\n%s", want, out)
+		}
 	}
 }

@@ -85,18 +85,19 @@ func (s *Session) stopAndWait(r *Result) {
 // subscribe starts a command that is meant to keep running. If that is etcdctl, it notes whether etcd answers, because
 // a client that cannot connect prints nothing either.
 func (s *Session) subscribe(r *Result) {
-	known := s.confirmedWatches()
+	known, leases := s.confirmedWatches(), s.countLeases()
 	s.runInShell(r, inBackground(r.Text))
 	subscribes := func(c codeblock.Call) bool { return plan.IsSubscription(c.Words) && !c.Piped && c.Writes == "" }
 	if slices.ContainsFunc(r.Step.Calls, subscribes) {
 		r.unanswered = !s.wait(sim.Second, func() bool {
 			isNew := func(id int64) bool { return !slices.Contains(known, id) }
-			return !r.IsRunning() || r.Output != nil || slices.ContainsFunc(s.confirmedWatches(), isNew)
+			hasSession := s.countLeases() > leases // Whoever waits for a lock has been granted a lease.
+			return !r.IsRunning() || r.Output != nil || hasSession || slices.ContainsFunc(s.confirmedWatches(), isNew)
 		})
 	}
 }
 
-// confirmedWatches returns the reader's watches that a member has confirmed. Whoever waits for a lock has one too.
+// confirmedWatches returns the reader's watches that a member has confirmed.
 func (s *Session) confirmedWatches() (ids []int64) {
 	for _, w := range s.world().Clients()[0].Watches() {
 		if w.Created {
@@ -104,6 +105,13 @@ func (s *Session) confirmedWatches() (ids []int64) {
 		}
 	}
 	return ids
+}
+
+func (s *Session) countLeases() int {
+	if authority := s.authority(); authority != nil {
+		return authority.Lessor().Len()
+	}
+	return 0
 }
 
 // HasWatchPrompt reports whether an etcdctl watch -i is running, and takes the lines that are meant for it.

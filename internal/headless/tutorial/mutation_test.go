@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/markdown"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 // These tests check the checker. They take the pages in testdata/passing, change one word, and run them again. Every
@@ -23,10 +24,7 @@ import (
 //	«…» is something that the checker cannot know, such as the author's host, so it need only report a guess
 //	⟨…⟩ makes no difference, or none that the page shows, so it is left alone
 
-var (
-	mutations    = flag.Int("mutations", 15, "how many changes to try in each passing page; 0 tries every word")
-	mutationSeed = flag.Uint64("mutation-seed", 1, "chooses the changes")
-)
+var mutationSeed = flag.Uint64("mutation-seed", 1, "chooses the changes")
 
 // outcome is the worst thing that the check of a page reports.
 type outcome int
@@ -141,9 +139,7 @@ func mutate(t *testing.T, page string) {
 	random := rand.New(rand.NewPCG(*mutationSeed, 0))
 	words := wordsOf(page)
 	random.Shuffle(len(words), func(i, k int) { words[i], words[k] = words[k], words[i] })
-	if *mutations > 0 {
-		words = words[:min(*mutations, len(words))]
-	}
+	words = words[:tier.Choose(15, len(words))]
 
 	for _, w := range words {
 		old := page[w.start:w.end]

@@ -88,7 +88,7 @@ func (s *Session) hasLease(id uint64) bool {
 	return isAlive
 }
 
-// The templates of the shell's notes that matter here. TestShellNotesAreRecognized fails if one is reworded.
+// The templates of the shell's notes that matter here. The pages in testdata show if one is reworded.
 const (
 	pairedHost  = "Using %s for %s"
 	unitExited  = "etcd has already exited. To see why, run: journalctl -u etcd"

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/compare"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -94,7 +95,7 @@ func (s *Session) runWithoutServer(r *Result) {
 	const longEnoughToComplain = 30 * sim.Second
 	servers := slices.DeleteFunc(slices.Clone(s.background), func(other *Result) bool { return !other.IsServer() })
 	stderr := s.try(s.world().Clone(), r.Text, longEnoughToComplain).stderr
-	if len(servers) != 1 || !strings.Contains(stderr, "waiting for the database lock") {
+	if len(servers) != 1 || !waitsForDatabase(compare.Piece{Text: stderr, Stderr: true}) {
 		s.runInShell(r, r.Text)
 		return
 	}

@@ -2,6 +2,7 @@ package tutorial_test
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -67,6 +68,32 @@ func TestPages(t *testing.T) {
 			return transcript(strings.ReplaceAll(d.Input, "\n.\n", "\n\n"))
 		})
 	})
+}
+
+// Each of these pages once passed, or failed, for the wrong reason. Its first line says what is right.
+func TestReportedPages(t *testing.T) {
+	for name, want := range map[string][]string{
+		"backup-hangs-without-certs": {"failed: etcdctl snapshot save", "should have finished", "failed: etcdutl", "!taken"},
+		"backup-note-is-false":       {"failed: etcd --no-such-flag", "failed: etcdutl", "!taken"},
+		"broken-unit-passes":         {"failed: cat > ", "not defined: -no-such-flag", "!ran: "},
+		"capitals-placeholder":       {"ran: ADDR=127.0.0.1", "| OK", "!failed"},
+		"hostname-has-address":       {"ran: hostname -i\n  | 172.20.0.9"},
+		"second-node-never-added":    {"not-simulated: systemctl start etcd", "!ran: "},
+		"three-hosts-become-one":     {"0.1:2379 is healthy", "0.2:2379 is healthy", "0.3:2379 is healthy", "!differs"},
+		"wrong-values":               {"differs: etcdctl get a", "differs: curl", "differs: etcdctl get n"},
+	} {
+		source, err := os.ReadFile("testdata/reported/" + name + ".md")
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := transcript(string(source))
+		for _, text := range want {
+			text, absent := strings.CutPrefix(text, "!")
+			if strings.Contains(got, text) == absent {
+				t.Errorf("%s has %q: %v\n%s", name, text, absent, got)
+			}
+		}
+	}
 }
 
 func TestAPageHasLimits(t *testing.T) {

@@ -91,6 +91,8 @@ func (r *Result) outcome() Verdict {
 	}
 	problem := r.problem()
 	switch {
+	case slices.ContainsFunc(r.Output, waitsForDatabase):
+		return Verdict{Status: Failed, Why: msg.New("This would wait forever, because etcd is using the data directory")}
 	case slices.ContainsFunc(r.Output, isRefusal):
 		return Verdict{Status: NotSimulated}
 	case r.mergesHosts():
@@ -257,6 +259,10 @@ func (r *Result) compared(running bool) Verdict {
 // isRefusal reports whether the simulator is speaking, and not the program.
 func isRefusal(p compare.Piece) bool {
 	return p.Stderr && strings.Contains("\n"+p.Text, "\netcdscope: ")
+}
+
+func waitsForDatabase(p compare.Piece) bool {
+	return isRefusal(p) && strings.Contains(p.Text, "waiting for the database lock")
 }
 
 // Reason returns why a command did not succeed: the verdict's reason, or else the program's error.

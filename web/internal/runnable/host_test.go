@@ -111,6 +111,48 @@ func TestAWatchPrintsUntilItIsStopped(t *testing.T) {
 	r.sees(0, "Stopped.", "!black")
 }
 
+func TestAWatchsEventAppearsWhereTheReaderIs(t *testing.T) {
+	r := open(t, "etcdctl watch --prefix /jobs/", "etcdctl get a", "etcdctl put /jobs/1 queued",
+		"$ etcdctl lease grant 5\nlease 694d77aa9e38260f granted with TTL(5s)\n"+
+			"$ etcdctl put /jobs/2 held --lease=694d77aa9e38260f")
+	for block := range 3 {
+		r.act("run", block)
+	}
+	r.sees(1, "!Meanwhile")
+	r.sees(2, "Meanwhile", "etcdctl watch --prefix /jobs/", "PUT\n/jobs/1\nqueued")
+	if !strings.Contains(r.last.Announcement, "PUT\n/jobs/1") {
+		t.Errorf("a screen reader says %q", r.last.Announcement)
+	}
+
+	r.act("run", 3)
+	r.wait(7)
+	r.sees(3, "DELETE\n/jobs/2", "!queued")
+	r.sees(2, "!DELETE")
+	r.act("type", tutorial.Terminal, "etcdctl put /jobs/3 typed")
+	_, afterCommand, _ := strings.Cut(r.html(tutorial.Terminal), "etcdctl put /jobs/3 typed")
+	if !strings.Contains(afterCommand, "PUT\n/jobs/3") {
+		t.Errorf("the terminal ends with %s", afterCommand)
+	}
+}
+
+func TestAReaderIsToldOnceThatTheClusterIsNotThePages(t *testing.T) {
+	r := open(t, "docker compose up -d", "etcdctl put tea green\netcdctl get tea")
+	r.act("run", 0)
+	r.sees(0, "cannot run here", "needs Docker Compose")
+	r.act("run", 1)
+	r.sees(1, "tea\ngreen", "!cannot run here")
+	if count := strings.Count(r.html(1), "ran on a default cluster"); count != 1 {
+		t.Errorf("it says so %d times", count)
+	}
+}
+
+func TestAWatchBehindATypedAliasKeepsRunning(t *testing.T) {
+	r := open(t, "etcdctl get a")
+	r.act("type", tutorial.Terminal, "alias w='etcdctl watch'")
+	r.act("type", tutorial.Terminal, "w tea")
+	r.sees(tutorial.Terminal, "Still running")
+}
+
 func TestTimePassesUntilTheReaderHasLeft(t *testing.T) {
 	r := open(t, "$ etcdctl lease grant 5\nlease 694d77aa9e38260f granted with TTL(5s)",
 		"etcdctl put tea green --lease=694d77aa9e38260f")

@@ -56,6 +56,7 @@ type line struct {
 	text     string
 	optional bool // the other side need not have it
 	stderr   bool
+	place    int // of a row, on the page
 }
 
 var (
@@ -183,21 +184,25 @@ func (m *matcher) aligns(want, got []line) bool {
 // inPageOrder sorts each run of rows whose order is a matter of chance, so that it is the page's if it can be.
 func (m *matcher) inPageOrder(want, got []line) []line {
 	got = slices.Clone(got)
-	next := 0 // The page's lines before this one belong to earlier runs.
+	taken := make([]bool, len(want))
 	for start := 0; start < len(got); start++ {
 		end := start
-		for end < len(got) && m.format.isRow(got[end].text) {
-			end++
+		for ; end < len(got) && m.format.isRow(got[end].text); end++ {
+			got[end].place = m.placeOf(got[end], want, taken)
 		}
-		rows := got[start:end]
-		for placed := 0; placed < len(rows) && next < len(want); next++ {
-			found := slices.IndexFunc(rows[placed:], func(row line) bool { return m.agree(want[next], row) })
-			if found >= 0 {
-				rows[placed], rows[placed+found] = rows[placed+found], rows[placed]
-				placed++
-			}
-		}
+		slices.SortStableFunc(got[start:end], func(a, b line) int { return a.place - b.place })
 		start = max(start, end-1)
 	}
 	return got
+}
+
+// placeOf takes the first line of the page that stands for a row. A row that has none belongs at an ellipsis.
+func (m *matcher) placeOf(row line, want []line, taken []bool) int {
+	for i, l := range want {
+		if !taken[i] && m.agree(l, row) {
+			taken[i] = true
+			return i
+		}
+	}
+	return slices.IndexFunc(want, func(l line) bool { return ellipsis().MatchString(l.text) })
 }

@@ -200,7 +200,7 @@ func (p *Planner) findVariables(s *Step) {
 		if at < 0 || s.Syntax.Sets(name) || provided().MatchString(name) {
 			continue
 		}
-		if meant := misspells(name, scope.Names()); meant != "" && strings.Trim(meant, digits) != strings.Trim(name, digits) {
+		if meant := misspells(name, scope.Names()); meant != "" {
 			s.remark(Correction, msg.New("The page has set $%s, and not $%s", meant, name))
 		}
 		b := s.blankAt(at, at+len(written), Variable)
@@ -211,5 +211,3 @@ func (p *Planner) findVariables(s *Step) {
 		s.addBlank(b)
 	}
 }
-
-const digits = "0123456789"

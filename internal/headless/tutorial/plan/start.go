@@ -171,11 +171,12 @@ const startControlPlane = "controlplane start --register-nodes"
 // startReady begins with a running cluster, which answers at any address and ignores certificates.
 func (d *draft) startReady(page *survey) {
 	members := page.members()
-	if members == nil {
-		members = page.machines()
-		if members != nil {
-			d.note(msg.New("The page lists no members, so its hosts were taken for them."))
-		}
+	switch hosts := page.machines(); {
+	case members != nil:
+		d.note(msg.New("The cluster has default settings, and the names and addresses that the page shows."))
+	case hosts != nil:
+		members = hosts
+		d.note(msg.New("The page lists no members, so its hosts were taken for them."))
 	}
 	var peers, settings []string
 	for i, m := range members {

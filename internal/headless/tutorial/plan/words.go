@@ -3,8 +3,6 @@ package plan
 import (
 	"slices"
 	"strings"
-
-	"github.com/etcdscope/etcdscope/core/script"
 )
 
 // Quote returns a text as one word of a shell command.
@@ -47,11 +45,31 @@ func continues(a, b string) bool {
 
 // misspells returns the candidate that a name is probably a slip of the finger for, or "".
 func misspells(name string, candidates []string) string {
-	near := script.Near(name, candidates)
-	if slices.Contains(candidates, name) || !slices.Contains(candidates, near) {
+	at := slices.IndexFunc(candidates, func(candidate string) bool { return isSlip(name, candidate) })
+	if at < 0 || slices.Contains(candidates, name) {
 		return ""
 	}
-	return near
+	return candidates[at]
+}
+
+// isSlip reports whether two names differ in one letter, or in the order of two. Names that are numbered or lettered,
+// such as etcd1 and etcd2 or HOST_A and HOST_B, are meant to differ.
+func isSlip(a, b string) bool {
+	const shortest = 4
+	if a == b || min(len(a), len(b)) < shortest {
+		return false
+	}
+	start := 0
+	for start < min(len(a), len(b)) && a[start] == b[start] {
+		start++
+	}
+	isSuffix := start > 0 && strings.Contains("-_", a[start-1:start]) && len(a) == start+1
+	a, b = a[start:], b[start:]
+	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	isSwap := len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+	return (max(len(a), len(b)) == 1 || isSwap) && !isSuffix && !strings.ContainsAny(a+b, "0123456789")
 }
 
 // captures returns the different texts that the first group of an expression has matched.
