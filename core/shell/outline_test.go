@@ -29,7 +29,8 @@ func sketch(text string) string {
 
 var outlines = map[string]string{
 	"A=1 a 'b c' {1..3} >f 2>&1 # d": "A=1 a 'b c' {1..3}",
-	"a | b && c || d &":              "a +piped +background +tested, b +background +tested, c +background +tested, d +background",
+	"a | b && c || d":                "a +piped +tested, b +tested, c +tested, d",
+	"a && b & c":                     "a +background, b +background, c",
 	"x=$(a `b`) c":                   "b +substituted, a `b` +substituted, x=$(a `b`) c",
 	"while a; do b; done":            "a +tested +loop, b +loop",
 

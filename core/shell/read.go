@@ -101,8 +101,8 @@ func (r *reader) list(closing string) []item {
 	return list
 }
 
-// closed returns which of the marks that can end a list stands here. All but ) and ;; are words: they end one only if they
-// stand alone.
+// closed returns which of the marks that can end a list stands here. All but ) and ;; are words: they end one only
+// if they stand alone.
 func (r *reader) closed(closing string) string {
 	rest := r.rest()
 	for word := range strings.FieldsSeq(closing) {

@@ -73,7 +73,8 @@ func checkTutorials(args []string, s Streams) int {
 	strict := f.Bool("strict", false, "also fail if anything was guessed, skipped or not simulated")
 	planOnly := f.Bool("plan", false, "print what would be done with each command, and run nothing")
 	var o checkOptions
-	f.StringVar(&o.config, "config", "", "`SETTINGS` for files that have no data-etcd-config, as in a script's config line")
+	f.StringVar(&o.config, "config", "",
+		"`SETTINGS` for files that have no data-etcd-config, as in a script's config line")
 	f.StringVar(&o.setup, "setup", "", "`COMMANDS` to run first in files that have no data-etcd-setup")
 	files, err := operands(f, args)
 	if err != nil {
@@ -174,7 +175,6 @@ func (file *checkedFile) check(o checkOptions, s Streams) error {
 
 	file.Config = p.Start.Settings
 	file.Setup = append(file.Setup, p.Start.Setup...)
-	file.Notes = msg.Strings(p.Start.Notes)
 	for i, b := range p.Blocks {
 		if a := session.Attempts[i]; a != nil {
 			file.Blocks = append(file.Blocks, blockReport(b.Line, a))
@@ -182,6 +182,9 @@ func (file *checkedFile) check(o checkOptions, s Streams) error {
 		if why := b.Omitted; !why.Text.IsZero() {
 			file.Omitted = append(file.Omitted, omittedBlock{b.Line, why.Text.String(), why.Kind == plan.Guess})
 		}
+	}
+	if len(file.Blocks) > 0 { // Otherwise nothing depends on how the cluster was started.
+		file.Notes = msg.Strings(p.Start.Notes)
 	}
 	return nil
 }

@@ -75,7 +75,8 @@ type outlook struct {
 
 func (o outlook) succeeded() bool { return !o.waiting && o.exit == 0 }
 
-func (s *Session) observe(w *world.World, step func(sim.Time, int) bool, patience sim.Time, start func() error) outlook {
+func (s *Session) observe(w *world.World, step func(sim.Time, int) bool, patience sim.Time,
+	start func() error) outlook {
 	id, first := w.Console().Commands()+1, w.Console().Printed().Len()
 	if start() != nil {
 		return outlook{exit: 1}

@@ -100,8 +100,9 @@ var (
 	// systemFormat is for the programs that describe machines, containers and certificates.
 	systemFormat = format{addresses: true, fields: []field{times, versions, lazy.Regexp(`\b[0-9a-f]{12,}\b`),
 		lazy.Regexp(`\b` + sizeShape + `\b`), lazy.Regexp(`\b\d+ (?:second|minute|hour|day|week|month)s?\b`)}}
-	kubectlFormat = format{addresses: true, properties: []string{"uid", "resourceversion"}, fields: []field{times, versions,
-		lazy.Regexp(` ((?:\d+[smhdy]){1,2})(?: |$)`), lazy.Regexp(`^\S+(-[0-9a-z]{8,10}-[0-9a-z]{5})(?: |$)`)}}
+	kubectlFormat = format{addresses: true, properties: []string{"uid", "resourceversion"},
+		fields: []field{times, versions, lazy.Regexp(` ((?:\d+[smhdy]){1,2})(?: |$)`),
+			lazy.Regexp(`^\S+(-[0-9a-z]{8,10}-[0-9a-z]{5})(?: |$)`)}}
 
 	// quota is the default, which the first releases of 3.6 print as zero.
 	quota = whole(`0 B|2\.1 GB`)
@@ -154,7 +155,8 @@ func etcdctlFormat(words codeblock.Words) format {
 		f = etcdctlFormats[operands.At(0)]
 	}
 	// In the simple format, JSON is a user's value.
-	if layout := words.Flag("-w") + words.Flag("--write-out"); layout == "json" || layout == "fields" || words.Has("-wjson") {
+	layout := words.Flag("-w") + words.Flag("--write-out")
+	if layout == "json" || layout == "fields" || words.Has("-wjson") {
 		return merge(f, format{properties: header})
 	}
 	f.properties = nil
@@ -178,6 +180,8 @@ func formatOf(calls []codeblock.Call) (f format) {
 			f = merge(f, curlFormat(c.Words))
 		case program == "ls":
 			f.fields = append(slices.Clip(f.fields), longListing, totalBlocks)
+		case program == "dd":
+			f.fields = append(slices.Clip(f.fields), copyingSpeed)
 		case program == "du":
 			f.fields = append(slices.Clip(f.fields), diskUsage)
 		case program == "kubectl", program == "k":
@@ -197,9 +201,10 @@ func echoes(c codeblock.Call) bool { return !c.Substituted && (c.Is("echo") || c
 var systemPrograms = strings.Fields("crictl date docker journalctl kubeadm openssl podman ps sha256sum ss systemctl")
 
 var (
-	longListing = lazy.Regexp(`^[-dl]([-rwxst]{9}\S* \d+ \S+ \S+ \S+ \S+ \d+ [\d:]+) `)
-	totalBlocks = lazy.Regexp(`^total (\S+)$`)
-	diskUsage   = lazy.Regexp(`^([\d.]+[KMG]?) `)
+	longListing  = lazy.Regexp(`^[-dl]([-rwxst]{9}\S* \d+ \S+ \S+ \S+ \S+ \d+ [\d:]+) `)
+	totalBlocks  = lazy.Regexp(`^total (\S+)$`)
+	copyingSpeed = lazy.Regexp(`^\d+ bytes .*copied, (.*)`)
+	diskUsage    = lazy.Regexp(`^([\d.]+[KMG]?) `)
 )
 
 func merge(a, b format) format {

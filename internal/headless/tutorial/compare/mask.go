@@ -60,7 +60,7 @@ func (m *matcher) maskAnew(text string, how masking) string {
 	if masked == spaced && f.tables == nil {
 		return text
 	}
-	return masked
+	return sortList(masked)
 }
 
 func maskField(find field, text string) string {
@@ -169,8 +169,8 @@ func (f format) maskProperty(text string) string {
 
 var address = lazy.Regexp(`(?:https?://)?(?:[\w.-]*[a-z][\w.-]*|\d+(?:\.\d+){3}):\d{4,5}\b`)
 
-// maskAddress keeps an address that the page has chosen. Of any other, it keeps only what tells the client port from the
-// peer port, as in 2379 and 22379.
+// maskAddress keeps an address that the page has chosen. Of any other, it keeps only what tells the client port from
+// the peer port, as in 2379 and 22379.
 func (m *matcher) maskAddress(written string) string {
 	const usualLength = len("2379")
 	url := strings.Replace(strings.TrimPrefix(written, "http://"), "localhost:", "127.0.0.1:", 1)
@@ -198,13 +198,15 @@ func (m *matcher) findFixedAddresses(got []line) {
 	}
 }
 
-// sortList orders the list that member add prints, which follows the members' IDs.
+// unorderedList matches the members that member add prints, which follow their IDs, and a lease's keys.
+var unorderedList = lazy.Regexp(`^ETCD_INITIAL_CLUSTER="(.*)"$|, attached keys\(\[(.*)\]\)$`)
+
 func sortList(text string) string {
-	list, found := strings.CutPrefix(text, `ETCD_INITIAL_CLUSTER="`)
-	if !found {
+	m := unorderedList().FindStringSubmatch(text)
+	if m == nil {
 		return text
 	}
-	entries := strings.Split(strings.TrimSuffix(list, `"`), ",")
+	entries := strings.FieldsFunc(m[1]+m[2], func(r rune) bool { return r == ' ' || r == ',' && m[1] != "" })
 	slices.Sort(entries)
-	return "ETCD_INITIAL_CLUSTER=" + strings.Join(entries, ",")
+	return strings.Replace(text, m[1]+m[2], strings.Join(entries, " "), 1)
 }

@@ -56,7 +56,8 @@ func readContainer(words codeblock.Words, written func(codeblock.Word) string) (
 
 	image := strings.ToLower(rest.At(0))
 	isEtcd := strings.Contains(image, "etcd") || strings.Contains(image, "$")
-	isOtherTool := strings.Contains(image, "keeper") || strings.Contains(image, "etcd-") && !strings.Contains(image, "/etcd")
+	isOtherTool := strings.Contains(image, "keeper") ||
+		strings.Contains(image, "etcd-") && !strings.Contains(image, "/etcd")
 	if !isEtcd || isOtherTool {
 		return c, false
 	}

@@ -38,7 +38,8 @@ func (p *Planner) assumeFiles(s *Step) {
 		p.assumeDirectory(s, path.Dir(written))
 	case isAny(words, "cd") && len(words) == 2 && last != "-":
 		p.assumeDirectory(s, last)
-	case words.Is("etcdctl", "snapshot", "save") && path.IsAbs(last) && !p.isReady(), s.Method == EditFile && path.IsAbs(last):
+	case words.Is("etcdctl", "snapshot", "save") && path.IsAbs(last) && !p.isReady(),
+		s.Method == EditFile && path.IsAbs(last):
 		p.assumeDirectory(s, path.Dir(last))
 	case isAny(words, "cp", "mv") && programDirectory().MatchString(last):
 		p.assumeDirectory(s, programDirectory().FindString(last))
@@ -108,8 +109,8 @@ func assumeCertificates(s *Step) {
 	}
 }
 
-// meansKubeadms reports whether a path is meant to be one of kubeadm's, so that it is a mistake if there is no such file.
-// kubeadm has no .pem files, but other installers put theirs in the same directories.
+// meansKubeadms reports whether a path is meant to be one of kubeadm's, so that it is a mistake if there is no such
+// file. kubeadm has no .pem files, but other installers put theirs in the same directories.
 func meansKubeadms(file string) bool {
 	directories := []string{path.Clean(KubeadmCertificates), "/etc/kubernetes/pki"}
 	directory := path.Dir(file)

@@ -98,7 +98,9 @@ func (p *Planner) editsConfiguration(s *Step) (edits bool) {
 }
 
 func touchesSystemFile(s *Step) bool {
-	return slices.ContainsFunc(s.Calls, func(c codeblock.Call) bool { return systemFile().MatchString(c.Join() + c.Writes) })
+	return slices.ContainsFunc(s.Calls, func(c codeblock.Call) bool {
+		return systemFile().MatchString(c.Join() + c.Writes)
+	})
 }
 
 // provisionsMachine reports whether a step makes or moves the certificates and files of a cluster that is not run.
