@@ -49,6 +49,11 @@ type session struct {
 // IsRenewing reports whether the task still keeps its lease alive.
 func (t *Task) IsRenewing() bool { return t.keep.on }
 
+// IsInLine reports whether the task has its lease, and has yet to get its lock or to win its election.
+func (t *Task) IsInLine() bool {
+	return (t.Kind == Lock || t.Kind == Campaign) && t.Lease != 0 && !t.Held
+}
+
 // recipe is a step of a command that has a session: lease keep-alive, lock, elect.
 type recipe struct{ *step }
 

@@ -47,6 +47,7 @@ type job struct {
 	awaits   int             // with joins: the PID of the only job that it waits for
 	signal   probe.Signal    // the last that was sent to it
 	signaled bool            // that has not been delivered yet
+	lastExit int             // of the command that caught it
 	prompt   *prompt         // at which it waits for a password
 }
 
@@ -127,6 +128,7 @@ func (s *shells) fold(h uint64) uint64 {
 		}
 		h = rng.Optional(h, rng.Name("awaits"), uint64(j.awaits))
 		h = rng.Optional(h, rng.Name("signal"), uint64(j.signal.Number)<<1|rng.Bit(j.signaled))
+		h = rng.Optional(h, rng.Name("last exit"), uint64(j.lastExit))
 	}
 	for i, vars := range s.vars {
 		h = rng.Fold(foldVars(h, vars), uint64(s.mode[i]))

@@ -287,9 +287,10 @@ func (t turn) toShell(p *Printed) bool {
 			continue
 		}
 		out, err, exit := p.Text()
-		j.session.Answered(shell.Answer{Out: out, Err: err, Exit: exit, Ended: p.Done})
-		if p.Done && j.signal.Number != 0 {
-			j.session.Status = exit
+		signaled := j.signal.Number != 0 // then the job ends with this command; see endAfterSignal
+		j.session.Answered(shell.Answer{Out: out, Err: err, Exit: exit, Ended: p.Done && !signaled})
+		if p.Done && signaled {
+			j.lastExit = exit
 		}
 		if p.Done {
 			j.waits, j.until, j.kubectl = 0, 0, nil
@@ -322,7 +323,7 @@ func (t turn) jobDue(number uint64) {
 	case j.follows != nil && !t.follow(&j):
 		return
 	case j.signal.Number != 0 && j.waits == 0: // the command that caught the signal has exited
-		t.end(&j)
+		t.endAfterSignal(j)
 		return
 	}
 	if j.until != 0 && t.Now >= j.until {
@@ -335,6 +336,8 @@ func (t turn) jobDue(number uint64) {
 			a.Exit = shell.ExitLate
 			if j.kills {
 				a.Exit = shell.ExitKilled
+			} else {
+				a.Err = t.cancellation(j.waits)
 			}
 			t.endProcess(j.waits, j.kills)
 		}
@@ -373,6 +376,10 @@ func (t turn) interruptShells() (any bool) {
 			continue
 		}
 		any = true
+		j, exists := t.printCancellation(j)
+		if !exists {
+			continue
+		}
 		t.shells.remove(j.number)
 		t.remove(j.waits)
 		t.interruptKubectl(j.waits)
