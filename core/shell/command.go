@@ -113,10 +113,13 @@ func (m *meant) which(piped bool) kind {
 	case isBuiltin(m.argv[0]), isBuiltin(name) && strings.HasSuffix(m.argv[0], "/bin/"+name):
 		m.argv = append([]string{name}, m.argv[1:]...)
 		return builtin
-	case findFilter(name) != nil &&
-		(piped || !script.IsCommand(name) || (len(m.argv) > 1 && strings.HasPrefix(m.argv[1], "-"))):
+	case findFilter(name) != nil && (piped || !isNetworkCut(m.argv)):
 		m.argv = append([]string{name}, m.argv[1:]...)
 		return filtered
+	}
+	m.refusal = absentNamesake(m.argv)
+	if m.refusal != nil {
+		return refused
 	}
 	if name := script.ToolOf(m.argv); name != "" {
 		m.shorthand, m.argv = m.argv[0], append([]string{name}, m.argv...)
@@ -234,7 +237,7 @@ func (m *meant) wrapped(values, note string) bool {
 		line := strings.TrimPrefix(strings.Join(m.argv[n:], " "), "sudo ")
 		repeats := slices.ContainsFunc([]string{"crictl ps", "docker ps", "systemctl ", "kubectl ", "k get "},
 			func(command string) bool { return strings.HasPrefix(line, command) })
-		if base(program) != "etcdctl" && program != "kubectl" && !repeats {
+		if base(program) != "etcdctl" && program != "kubectl" && !repeats && !isNamesake(m.argv) {
 			return false
 		}
 		if quoted {

@@ -141,7 +141,7 @@ func (f *file) learnAliases(line string) {
 // own name. Only the running shell can tell which machine that is.
 func (f *file) namesLaterMember(i int) bool {
 	words := strings.Fields(f.lines[i])
-	if len(words) < 2 || !script.IsOwn(f.lines[i]) || slices.Contains([]string{"at", "expect", "run"}, words[0]) {
+	if len(words) < 2 || !isOwn(f.lines[i]) || slices.Contains([]string{"at", "expect", "run"}, words[0]) {
 		return false
 	}
 	if _, err := script.Parse(f.lines[i]); err == nil {
@@ -204,6 +204,10 @@ func bare(p *Program) bool {
 		return false
 	}
 	m := find(argv, false)
+	repeatsCommand := first == "watch" && m.shorthand != first && len(argv) > 2 // as in watch etcdctl member list
+	if repeatsCommand || m.kind == filtered {
+		return false
+	}
 	return m.container == nil && m.kind != operated && base(first) != "etcdctl" && base(first) != "etcdutl" &&
 		first != "timeout" && (script.ToolOf([]string{first}) != "" || script.IsCommand(first))
 }

@@ -41,10 +41,11 @@ func Line(text string, vars Vars) (script.Reading, error) {
 }
 
 // isOwn reports whether a line begins as one of the language's. timeout 5 etcdctl get a does not, as timeout n1 does.
+// Neither does cut -f2 FILE.
 func isOwn(line string) bool {
 	words := append(strings.Fields(line), "", "")
 	isLimit := words[0] == "timeout" && words[1] != "" && strings.IndexByte("-.0123456789", words[1][0]) >= 0
-	return script.IsOwn(line) && !isLimit
+	return script.IsOwn(line) && !isLimit && !isNamesake(beforeComment(line))
 }
 
 // own reports whether a program is one command of the language, and no program's: cut -d, is not ours, as cut n1 is.

@@ -183,6 +183,9 @@ func (r *reader) raw() (c command, ok bool) {
 	if n < 0 {
 		n = len(rest)
 	}
+	if isNamesake(strings.Fields(rest[:n])) {
+		return c, false
+	}
 	c = command{at: r.pos, raw: strings.TrimSpace(rest[:n])}
 	if _, err := script.Parse(c.raw); err != nil {
 		var e *script.Error
@@ -228,6 +231,10 @@ func (r *reader) command() command {
 // isBare reports whether the command is written in the script language, whose words have no braces to expand.
 func (c *command) isBare() bool {
 	first, _ := c.words[0].fixed()
+	if first == "cut" && len(c.words) > 1 { // The network's cut has no flags.
+		second, _ := c.words[1].fixed()
+		return !isFlag(second)
+	}
 	return first != "kubectl" && (script.IsCommand(first) || first == "[[")
 }
 
