@@ -249,3 +249,11 @@ func TestAPausedClientGoesOn(t *testing.T) {
 		}
 	}
 }
+
+func TestTheDefaultForWithinLeavesTimeForWhatMustLast(t *testing.T) {
+	x, _ := play(t, "config members=1 preset=etcd\nrun until leaders == 1 for 40s\nrun until leaders == 2\n", 1<<10)
+	checks := x.Checks()
+	if !checks[0].Holds || !strings.HasPrefix(checks[1].Seen, "timed out after 30s") {
+		t.Errorf("got %+v", checks)
+	}
+}

@@ -73,7 +73,7 @@ func (h *Held) For(span sim.Time, e script.Expr, r Run) bool {
 // span returns how long a goal is awaited.
 func span(s script.RunUntil) sim.Time {
 	if s.Within == 0 {
-		return script.WithinDefault
+		return s.For + script.WithinDefault
 	}
 	return s.Within
 }

@@ -28,6 +28,6 @@ const (
 
 	TimeMax = 24 * sim.Hour // the latest instant and the longest span that a line can name
 
-	// WithinDefault bounds "run until leader" and "run until quiet" when the line does not say within.
+	// WithinDefault bounds "run until" when the line does not say within. The time after for is added to it.
 	WithinDefault = 30 * sim.Second
 )

@@ -60,7 +60,7 @@ type RunUntil struct {
 	Expr   Expr     // Invariant: empty unless Goal is UntilExpr
 	For    sim.Time // how long Expr must have held without a break
 	Mark   string   // one of MarkClasses
-	Within sim.Time // 0: the line does not say, WithinDefault holds. Invariant: not 0 if Goal is UntilExpr
+	Within sim.Time // 0: the line does not say, and For plus WithinDefault holds
 }
 
 // Expect fails the script unless the expression holds now, and while a span passes.
@@ -249,8 +249,11 @@ func (r *reader) until(p Pos) Statement {
 	default:
 		s.Expr, s.For = r.expr(), r.lasting()
 	}
-	if s.Goal != UntilExpr && r.err == nil && len(r.words) == 0 {
+	if r.err == nil && len(r.words) == 0 {
 		return s
+	}
+	if s.Goal != UntilExpr && r.peek("for") {
+		r.fail(r.column(), "Only an expression can be followed by for, as in: run until leader != none for 5s")
 	}
 	r.mark("within", msg.Mark("within, followed by a duration"))
 	col := r.column()
@@ -271,7 +274,7 @@ func (r *reader) lasting() sim.Time {
 
 // goal takes the word if it stands alone: "leader" may also begin an expression, "leader == n2".
 func (r *reader) goal(text string) bool {
-	if r.err != nil || (len(r.words) > 1 && r.words[1].text != "within") {
+	if r.err != nil || (len(r.words) > 1 && r.words[1].text != "within" && r.words[1].text != "for") {
 		return false
 	}
 	return r.take(text)

@@ -116,7 +116,7 @@ func (v *Verb) allFlags() []string {
 var verbs = [...]Verb{
 	{
 		Name: "put", Category: Data,
-		Usage: "put KEY VALUE|--size N [--lease ID] [--prev-kv] [--ignore-value] [--ignore-lease]" + commonUsage,
+		Usage: "put KEY VALUE|--size N|--ignore-value [--lease ID] [--prev-kv] [--ignore-lease]" + commonUsage,
 		Help:  msg.Mark("Writes a value to a key."),
 		Examples: []string{"put /pods/pod1 data1", `put greeting "hello world" --endpoint n2`,
 			"put a 1 --lease 694d9c3b2f1a0c05 --prev-kv", "put big --size 1400000"},
@@ -514,8 +514,8 @@ var verbs = [...]Verb{
 		flags: []string{"--timeout", "--token", "--require-leader", "--continued"},
 	}, {
 		Name: "load", Category: Workload,
-		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
-			"[--update KEY] [--consistency l|s] " +
+		Usage: "load N/s|--clients N [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] " +
+			"[--reads N% [--consistency l|s]] [--update KEY] " +
 			"[--auto-sync TIME] [--user NAME:PASSWORD] [--client c1] [--endpoint n2], or load off [--client c1]",
 		Help: msg.Mark("Generates continuous load from a client: at a fixed rate, with a fixed number of concurrent " +
 			"requests " +
@@ -642,8 +642,9 @@ var verbs = [...]Verb{
 		Examples: []string{"config members=3 clients=2 preset=article seed=7"},
 	}, {
 		Name: "run", Category: Scripting,
-		Usage: "run TIME, or run until leader|quiet|done|mark KIND|EXPR [for TIME] [within TIME]",
-		Help:  msg.Mark("Advances simulated time by a duration, or until a condition is true."),
+		Usage: "run TIME, or run until leader|quiet|done|mark KIND [within TIME], " +
+			"or run until EXPR [for TIME] [within TIME]",
+		Help: msg.Mark("Advances simulated time by a duration, or until a condition is true."),
 		Examples: []string{"run 300ms", "run until leader within 5s", "run until n2.commit == 4 within 2s",
 			"run until done", "run until mark election", "run until leaders == 0 for 20s within 60s"},
 	}, {

@@ -117,7 +117,7 @@ func limits() [][2]string {
 		{"Line length", config.Size(script.LineBytesMax)},
 		{"Script size", config.Size(script.ScriptBytesMax) + " and " + text.Grouped(script.LinesMax) + " lines"},
 		{"Simulated time", config.Duration(script.TimeMax)},
-		{"`run until` without `within`", config.Duration(script.WithinDefault)},
+		{"`run until` without `within`", config.Duration(script.WithinDefault) + ", plus the time after `for`"},
 		{"`load` rate", text.Grouped(script.LoadPerSecondMax) + "/s"},
 		{"`load --clients`", text.Grouped(script.LoadClientsMax)},
 		{"`watch --watchers`", text.Grouped(script.WatchersMax)},
