@@ -55,7 +55,7 @@ func Read(text string) (Import, error) {
 	if err != nil {
 		return Import{}, err
 	}
-	members, err := readMembers(text)
+	members, notes, err := readMembers(text)
 	if err != nil && len(members) > 0 {
 		return Import{Flags: members[0].flags()}, err
 	} else if err != nil {
@@ -65,7 +65,7 @@ func Read(text string) (Import, error) {
 		return Import{}, msg.Errorf("No etcd settings were found. Paste a static pod manifest, an etcd config file, " +
 			"a systemd unit, ETCD_* variables or a command line.")
 	}
-	var imp Import
+	imp := Import{Notes: notes}
 	imp.readVersion(text, members)
 	flags := make([]map[string]string, len(members))
 	for i, m := range members {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/json"
-	"github.com/etcdscope/etcdscope/core/yaml"
 	"github.com/etcdscope/etcdscope/internal/base/etcdflag"
 )
 
@@ -32,13 +31,13 @@ func (m *member) readFile(v json.Value) {
 }
 
 // embeddedFile returns a config file that was pasted next to a unit or a command line.
-func embeddedFile(text string) json.Value {
-	var file strings.Builder
-	for line := range strings.Lines(text) {
-		if key, _, ok := strings.Cut(line, ": "); ok && isConfigKey(key) {
-			file.WriteString(line)
+func embeddedFile(d document) document {
+	lines := strings.Split(d.text, "\n")
+	for i, line := range lines {
+		key, _, isPair := strings.Cut(line, ": ")
+		if !isPair || !isConfigKey(strings.TrimLeft(key, "\t")) { // A setting after a tab is to be reported, not skipped.
+			lines[i] = ""
 		}
 	}
-	v, _ := yaml.Parse(file.String())
-	return v
+	return parseDocument(strings.Join(lines, "\n"), d.linesBefore)
 }

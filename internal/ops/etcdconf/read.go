@@ -15,53 +15,67 @@ import (
 type reader struct {
 	members    []*member
 	configMaps map[string]json.Value // their data, by name
+
+	notes      []msg.Text
+	invalid    error // of a file with settings for etcd that is not valid YAML
+	unreadable error // of any other such file; it matters only if the text has nothing else
 }
 
-// readMembers returns the members that a text describes. For a Compose file that is not valid YAML, it returns both an
-// error and what it could read as words.
-func readMembers(text string) (members []*member, invalid error) {
+// readMembers returns the members that a text describes. For a Compose file or a config file that is not valid YAML,
+// it returns both an error and what it could read as words.
+func readMembers(text string) (members []*member, notes []msg.Text, invalid error) {
 	r := reader{configMaps: map[string]json.Value{}}
-	documents := strings.Split("\n"+plain(text), "\n---")
-	values := make([]json.Value, len(documents))
-	for i, document := range documents {
-		var err error
-		if values[i], err = yaml.Parse(document); err != nil && strings.Contains(document, "apiVersion:") {
-			return nil, msg.Errorf("The manifest is not valid YAML: %s", err.Error())
-		} else if err != nil && strings.Contains(document, "\nservices:") {
-			invalid = msg.Errorf("The Compose file is not valid YAML: %s", err.Error())
-		}
-		if values[i].Get("kind").Text == "ConfigMap" {
-			r.configMaps[values[i].Get("metadata", "name").Text] = values[i].Get("data")
+	documents := documentsOf(plain(text))
+	for _, d := range documents {
+		switch {
+		case d.err != nil && strings.Contains(d.text, "apiVersion:"):
+			return nil, nil, msg.Errorf("The manifest is not valid YAML: %v", d.problem())
+		case d.err != nil && strings.Contains(d.text, "\nservices:"):
+			r.invalid = msg.Errorf("The Compose file is not valid YAML: %v", d.problem())
+		case d.value.Get("kind").Text == "ConfigMap":
+			r.configMaps[d.value.Get("metadata", "name").Text] = d.value.Get("data")
 		}
 	}
-	for i, v := range values {
-		before := len(r.members)
+	for _, d := range documents {
+		before, v := len(r.members), d.value
 		switch r.search(v, "", 0); {
 		case len(r.members) > before, v.Has("spec"), v.Has("items"), v.Get("services").Kind == json.IsObject:
 		case slices.ContainsFunc(v.Keys, isConfigKey):
 			r.members = append(r.members, fromConfigFile(v))
 		default:
-			r.text(documents[i], v.Has("kind"))
+			r.text(d)
+			r.checkSyntax(d, len(r.members) > before)
 		}
 	}
-	return pairWithFiles(r.members[:min(len(r.members), replicasMax)]), invalid
+	if len(r.members) == 0 {
+		return nil, nil, cmp.Or(r.invalid, r.unreadable)
+	}
+	return pairWithFiles(r.members[:min(len(r.members), replicasMax)]), r.notes, r.invalid
 }
 
-// plain undoes what copying from a web page adds: Markdown fences and no-break spaces.
+// plain undoes what copying from a web page adds: Markdown fences and no-break spaces. Lines keep their numbers.
 func plain(text string) string {
-	lines := slices.DeleteFunc(slices.Collect(strings.Lines(text)), func(line string) bool {
-		return strings.HasPrefix(line, "```")
-	})
-	return strings.ReplaceAll(strings.Join(lines, ""), "\u00a0", " ")
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if strings.HasPrefix(line, "```") {
+			lines[i] = ""
+		}
+	}
+	return strings.ReplaceAll(strings.Join(lines, "\n"), "\u00a0", " ")
 }
 
 // text reads command lines, units and variables.
-func (r *reader) text(document string, isObject bool) {
-	for _, m := range fromWords(words(document), nil) {
+func (r *reader) text(d document) {
+	for _, m := range fromWords(words(d.text), nil) {
 		if m.usesFile() {
-			m.readFile(embeddedFile(document))
+			file := embeddedFile(d)
+			m.readFile(file.value)
+			if file.err != nil {
+				r.invalid = invalidFile(file)
+			}
 		}
-		if m.supplies = isObject; m.configured() {
+		m.supplies = d.value.Has("kind")
+		if m.configured() {
 			r.members = append(r.members, m)
 		}
 	}
