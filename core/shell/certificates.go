@@ -47,10 +47,19 @@ func (c *carrier) certificateTool(name string, args []string, s streams) (ended 
 			return ended
 		}
 	}
+	if showsExpiry(result.Out) {
+		c.noteSimulatedDate()
+	}
 	s.out.WriteString(c.bounded(result.Out))
 	s.err.WriteString(c.bounded(result.Err))
 	c.status = result.Exit
 	return true
+}
+
+// showsExpiry reports whether the output of openssl or kubeadm has an expiry date, which may be past in the real world.
+func showsExpiry(output string) bool {
+	return slices.ContainsFunc([]string{"notAfter=", "Not After", "RESIDUAL TIME"},
+		func(label string) bool { return strings.Contains(output, label) })
 }
 
 func (c *carrier) toolMachine(in input) (m certtool.Machine, ended bool) {

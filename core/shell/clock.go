@@ -84,8 +84,12 @@ func (c *carrier) date(args []string, s streams) bool {
 		c.refuse(dateMisused())
 		return true
 	}
-	c.addNote(msg.New("The simulated date starts at January 1, 2026, 00:00 UTC"))
+	c.noteSimulatedDate()
 	return c.call(&Wanted{Date: format}, s)
+}
+
+func (c *carrier) noteSimulatedDate() {
+	c.addNote(msg.New("The simulated date starts at January 1, 2026, 00:00 UTC"))
 }
 
 func dateMisused() *unsupported.Error {

@@ -17,6 +17,7 @@ type Detail struct {
 	Connection     Connection
 	Title, Address string
 	Sentence       string
+	Today          string // the simulated date, if the cards have dates to compare with it
 	Cards          []Card
 	Errors         []Report
 }
@@ -53,6 +54,10 @@ func (a attempt) detail() Detail {
 	} else {
 		d.Cards = []Card{a.serverCard(), a.clientCard()}
 	}
+	if slices.ContainsFunc(d.Cards, Card.hasDates) {
+		day, _ := dayAndClock(a.when)
+		d.Today = tr.T("Simulated date: %s", day)
+	}
 
 	const errorLengthMost = 400
 	for _, r := range []Report{{from, a.shown.Client.Error}, {to, a.shown.Server.Error}} {
@@ -65,6 +70,16 @@ func (a attempt) detail() Detail {
 		}
 	}
 	return d
+}
+
+func (card Card) hasDates() bool {
+	return slices.ContainsFunc(card.Rows, func(row Row) bool { return row.Label == tr.Lookup(checkLabels[checkDates]) })
+}
+
+// dayAndClock writes a time in Unix seconds as 2026-01-01 and 00:00:00.
+func dayAndClock(unix int64) (day, clock string) {
+	day, clock, _ = strings.Cut(kubeapi.Timestamp(sim.Time(unix-sim.Epoch)*sim.Second), "T")
+	return day, strings.TrimSuffix(clock, "Z")
 }
 
 func schemeRow(name string, end world.TLSEnd) Row {
@@ -176,10 +191,10 @@ func (s side) finding(check string, state State) string {
 }
 
 func (s side) dates(c *world.Certificate, state State) string {
-	day, clock, _ := strings.Cut(kubeapi.Timestamp(sim.Time(c.NotAfter-sim.Epoch)*sim.Second), "T")
+	day, clock := dayAndClock(c.NotAfter)
 	switch {
 	case s.when > c.NotAfter:
-		return tr.T("expired %s", day+" "+strings.TrimSuffix(clock, "Z"))
+		return tr.T("expired %s", day+" "+clock)
 	case state == Failed:
 		return tr.T("CA expired")
 	}

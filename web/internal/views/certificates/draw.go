@@ -97,6 +97,9 @@ func (m *Model) caption(c *picture.Canvas) {
 // text is the detail for a screen reader.
 func (d *Detail) text() (text string) {
 	outcomes := map[State]string{Open: tr.T("accepted"), Failed: tr.T("rejected")}
+	if d.Today != "" {
+		text = d.Today + ". "
+	}
 	for _, card := range d.Cards {
 		text += card.Title + ": " + card.File + ". " + card.Note
 		for _, row := range card.Rows {

@@ -58,7 +58,7 @@ func (d *Detail) draw(c *picture.Canvas, box scene.Rect) float64 {
 
 // steadyHeight has room for a failed check's longer texts, so that the controls below a figure stay where they are.
 func steadyHeight(width float64) float64 {
-	const serverLines, clientLines, spareLines = 6, 5, 4
+	const serverLines, clientLines, spareLines = 6, 5, 5
 	card := titleHeight + cardPadding + cardGap
 	if width >= 2*cardWidthLeast+cardGap {
 		return titleHeight + card + (serverLines+spareLines-1)*rowHeight
@@ -76,7 +76,11 @@ func (d *Detail) drawHeading(c *picture.Canvas, box scene.Rect) float64 {
 	if d.Connection.State >= AtRisk {
 		style = style.In(looks[d.Connection.State].color).Heavy()
 	}
-	return c.Paragraph(box.X, box.Y+titleHeight, box.W, d.Sentence, style)
+	y := c.Paragraph(box.X, box.Y+titleHeight, box.W, d.Sentence, style)
+	if d.Today == "" {
+		return y
+	}
+	return c.Paragraph(box.X, y, box.W, d.Today, picture.Note)
 }
 
 // files returns the lines that name the card's files.

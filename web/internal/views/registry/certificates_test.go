@@ -112,3 +112,11 @@ func TestCurlToAPeerPortIsNotDrawnAsAClientConnection(t *testing.T) {
 		t.Error(u.shown())
 	}
 }
+
+// kubeadm's certificates end on a day that is past in the real world, so "valid until" needs the run's own date.
+func TestTheCertificatesViewShowsTheSimulatedDate(t *testing.T) {
+	u := open(t, "certificates")
+	u.click("Start a new run with kubeadm")
+	u.run("run 5s")
+	u.sees("valid until 2027-01-01", "Simulated date: 2026-01-01")
+}
