@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/config"
@@ -78,28 +77,9 @@ func Run(o Options, out, progress io.Writer) (violations int, err error) {
 	if err := o.Validate(); err != nil {
 		return 0, err
 	}
-	results := make([]chan outcome, o.Runs)
-	for i := range results {
-		results[i] = make(chan outcome, 1)
-	}
-	next := make(chan int)
-	for range runtime.GOMAXPROCS(0) {
-		go func() {
-			for i := range next {
-				c := Generate(o.Seed+uint64(i), o)
-				results[i] <- outcome{c, Judge(c)}
-			}
-		}()
-	}
-	go func() {
-		for i := range results {
-			next <- i
-		}
-		close(next)
-	}()
-	commands, simulated := 0, sim.Time(0)
-	for i := range results {
-		r := <-results[i]
+	runs, commands, simulated := 0, 0, sim.Time(0)
+	for r := range o.outcomes() {
+		runs++
 		commands, simulated = commands+len(r.made.Steps), simulated+r.made.End
 		if r.failure != nil {
 			violations++
@@ -107,8 +87,8 @@ func Run(o Options, out, progress io.Writer) (violations int, err error) {
 				return violations, err
 			}
 		}
-		if (i+1)%10 == 0 || i+1 == o.Runs {
-			fmt.Fprintf(progress, "%d of %d runs, %d commands, %v simulated, %d violations\n", i+1, o.Runs, commands,
+		if runs%10 == 0 || runs == o.Runs {
+			fmt.Fprintf(progress, "%d of %d runs, %d commands, %v simulated, %d violations\n", runs, o.Runs, commands,
 				simulated/sim.Second*sim.Second, violations)
 		}
 	}

@@ -2,6 +2,7 @@ package swarm
 
 import (
 	"bytes"
+	"math"
 	"os"
 	"strings"
 	"testing"
@@ -199,5 +200,22 @@ func TestOptionsAreJudged(t *testing.T) {
 	}
 	if err := Default().Validate(); err != nil {
 		t.Error(err)
+	}
+}
+
+// People give a huge number to search until they interrupt it.
+func TestMemoryDoesNotGrowWithTheNumberOfRuns(t *testing.T) {
+	o := Default()
+	o.Runs = math.MaxInt
+	o.For = sim.Millisecond
+	seed := o.Seed
+	for r := range o.outcomes() {
+		if r.made.Seed != seed {
+			t.Fatalf("got seed %d, want %d", r.made.Seed, seed)
+		}
+		seed++
+		if seed == o.Seed+3 {
+			break
+		}
 	}
 }
