@@ -8,6 +8,7 @@
 package raster
 
 import (
+	"fmt"
 	"image"
 	"image/color"
 	"image/draw"
@@ -21,6 +22,9 @@ import (
 
 	"github.com/etcdscope/etcdscope/web/scene"
 )
+
+// maxPixels is checked in advance, because an image is a single allocation, which no memory budget can interrupt.
+const maxPixels = 64_000_000
 
 // PNG writes a drawing of a size as a picture that is so many pixels wide, with the light colours.
 func PNG(w io.Writer, shapes []scene.Shape, size scene.Size, width int) error {
@@ -43,6 +47,10 @@ func Image(shapes []scene.Shape, size scene.Size, width int) (*image.RGBA, error
 func paint(shapes []scene.Shape, size scene.Size, width int, mono *sfnt.Font) (*image.RGBA, error) {
 	scale := float64(width) / size.W
 	bounds := image.Rect(0, 0, width, int(math.Round(size.H*scale)))
+	if bounds.Dy() > maxPixels/max(width, 1) {
+		return nil, fmt.Errorf("the picture would be %d by %d pixels, and the limit is %d million. "+
+			"Shorten its caption or its output, or use SVG", width, bounds.Dy(), maxPixels/1_000_000)
+	}
 	c := canvas{image.NewRGBA(bounds), new(vector.Rasterizer), scale, mono}
 	paper, err := colour("var(--panel)")
 	if err != nil {

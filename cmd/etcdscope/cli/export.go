@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -158,6 +159,10 @@ func importTrace(args []string, s Streams) int {
 		}
 		defer file.Close()
 		in = file
+	}
+	if isOversizedRecording(in) {
+		fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", rest[0], recording.ErrTooLarge)
+		return usage
 	}
 	in, err = textfile.NewReader(in)
 	if err != nil {

@@ -33,7 +33,8 @@ func planCluster(args []string, s Streams) int {
 	in, err := plan.ParseInput(line)
 	if err == nil {
 		var r *plan.Simulation
-		if r, err = simulate(in.Plan); err == nil {
+		r, err = resultWithinBudget(func() (*plan.Simulation, error) { return simulate(in.Plan) })
+		if err == nil {
 			if *asCSV {
 				fmt.Fprint(s.Out, r.CSV())
 			} else {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -16,6 +17,19 @@ func startsRecording(in *bufio.Reader) bool {
 	const enough = 64
 	start, _ := in.Peek(enough) // A shorter file is looked at whole.
 	return recording.Is(string(start))
+}
+
+// isOversizedRecording tells by a file's size, without consuming any of it. A pipe has to be read up to the limit.
+func isOversizedRecording(in io.Reader) bool {
+	file, isFile := in.(*os.File)
+	if !isFile {
+		return false
+	}
+	info, err := file.Stat()
+	if err != nil || info.Size() <= recording.FileBytesMax {
+		return false
+	}
+	return startsRecording(bufio.NewReader(io.NewSectionReader(file, 0, info.Size())))
 }
 
 // replayRecording replays what `etcdscope cluster --record` has saved, and compares the hashes.

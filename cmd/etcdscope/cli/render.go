@@ -64,7 +64,9 @@ func render(args []string, s Streams) int {
 		if allSteps {
 			return figureExit(rest[0], text, renderSteps(spec, *out, *width, s), s)
 		}
-		picture, err = drawFigure(spec, *press, *width, extension, s.Err)
+		picture, err = resultWithinBudget(func() ([]byte, error) {
+			return drawFigure(spec, *press, *width, extension, s.Err)
+		})
 	}
 	switch {
 	case err != nil:
@@ -93,7 +95,9 @@ func runFigure(file string, s Streams) (*runner.Result, int) {
 	text, err := read(file, s.In)
 	var f *figure.Figure
 	if err == nil {
-		f, err = pressed(figure.Spec{View: "console", Script: text}, -1)
+		f, err = resultWithinBudget(func() (*figure.Figure, error) {
+			return pressed(figure.Spec{View: "console", Script: text}, -1)
+		})
 	}
 	if err != nil {
 		return nil, figureExit(file, text, err, s)

@@ -30,7 +30,8 @@ func renderSteps(spec figure.Spec, file string, width int, s Streams) error {
 	if isTerminal(s.Err) {
 		job.progress = s.Err
 	}
-	return job.run(spec)
+	defer job.report("")
+	return withinMaxBudget(func() error { return job.run(spec) })
 }
 
 func (j filmJob) report(format string, args ...any) {
@@ -40,7 +41,6 @@ func (j filmJob) report(format string, args ...any) {
 func (j filmJob) is(extension string) bool { return strings.EqualFold(filepath.Ext(j.file), extension) }
 
 func (j filmJob) run(spec figure.Spec) error {
-	defer j.report("")
 	j.report("Checking the script")
 	if _, err := figure.Check(spec); err != nil {
 		return err

@@ -80,10 +80,13 @@ func printLogs(w *world.World, only []string, s Streams) {
 	}
 }
 
+// meter measures the memory that the budgets apply to. Tests replace it.
+var meter budget.Meter = budget.Process{}
+
 // runFile runs a script within its memory budget. If the script cannot start or finish, it prints why and returns no
 // result and the exit code.
 func runFile(file string, o runner.Options, s Streams) (*runner.Result, int) {
-	o.Meter = budget.Process{}
+	o.Meter = meter
 	r, fine := begin(file, o, s)
 	if !fine {
 		return nil, usage
@@ -99,12 +102,25 @@ func runFile(file string, o runner.Options, s Streams) (*runner.Result, int) {
 
 // replayWithin does work that replays a run, within the run's memory budget.
 func replayWithin(run *export.Run, work func() error) error {
-	return budget.New(budget.Process{}, run.Config.MemoryBudget()).Watch(work)
+	return budget.New(meter, run.Config.MemoryBudget()).Watch(work)
 }
 
 // withinMaxBudget does work that has no memory setting of its own, within the largest budget.
 func withinMaxBudget(work func() error) error {
-	return budget.New(budget.Process{}, budget.Max).Watch(work)
+	return budget.New(meter, budget.Max).Watch(work)
+}
+
+// resultWithinBudget is withinMaxBudget for work that has a result.
+func resultWithinBudget[T any](work func() (T, error)) (T, error) {
+	var result, none T
+	err := withinMaxBudget(func() (err error) {
+		result, err = work()
+		return err
+	})
+	if err != nil {
+		return none, err // The work may still be running, and about to set the result.
+	}
+	return result, nil
 }
 
 // verdict prints the failures at the end, where a person finds them, and returns the exit code.

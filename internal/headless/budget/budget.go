@@ -69,6 +69,9 @@ const pollInterval = 5 * time.Millisecond
 // Watch runs work that cannot call Check itself. It returns the work's error, or Check's as soon as there is one. In
 // that case the work is still running, and the caller must let the process exit.
 func (g *Guard) Watch(work func() error) error {
+	if err := g.Check(); err != nil {
+		return err
+	}
 	defer g.Limit()()
 	done := make(chan error, 1)
 	go func() { done <- work() }()

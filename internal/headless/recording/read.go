@@ -41,7 +41,7 @@ func (r *Reader) Read(piece string) error {
 	}
 
 	if len(r.partial) > script.RPCBytesMax || r.size > BytesMax {
-		return msg.Errorf("it is larger than a recording can be, %s", config.Size(BytesMax))
+		return ErrTooLarge
 	}
 	return nil
 }

@@ -18,9 +18,11 @@ package recording
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Version is the format that this package writes, and the newest that it reads.
@@ -28,6 +30,13 @@ const Version = 1
 
 // BytesMax is the size of the largest recording.
 const BytesMax = 64 << 20
+
+// FileBytesMax is the size above which a file is refused unread. It leaves room for what BytesMax does not count, such
+// as the carriage returns that Windows adds.
+const FileBytesMax = BytesMax / 4 * 5
+
+// ErrTooLarge is the error for a recording over these limits.
+var ErrTooLarge = msg.Errorf("it is larger than a recording can be, %s", config.Size(BytesMax))
 
 const signature = "# etcdscope recording "
 

@@ -48,7 +48,7 @@ func read(env *ui.Env, file js.Value, open func(name, fragment string)) {
 		}
 		switch {
 		case recording.Is(string(head)):
-			env.Host.Call("extra", "recording", file)
+			readRecording(env, file)
 		case filetype.IsForInspector(file.Get("name").String(), head):
 			env.Host.Call("extra", "snapshot", file)
 		default:
@@ -56,6 +56,14 @@ func read(env *ui.Env, file js.Value, open func(name, fragment string)) {
 		}
 	})
 	file.Call("slice", 0, filetype.HeadBytes).Call("arrayBuffer").Call("then", sniff, sniff)
+}
+
+func readRecording(env *ui.Env, file js.Value) {
+	if file.Get("size").Float() > recording.FileBytesMax {
+		env.Warn(tr.T("Couldn't read %s: %s.", file.Get("name").String(), tr.Error(recording.ErrTooLarge)))
+		return
+	}
+	env.Host.Call("extra", "recording", file)
 }
 
 func readRun(env *ui.Env, file js.Value, open func(name, fragment string)) {
