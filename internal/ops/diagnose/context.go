@@ -26,7 +26,8 @@ func isForeign(e *input.Entry) bool {
 	}
 	return !e.Server && !e.Client && (e.Origin != "" || e.Foreign) && e.Level != "panic" &&
 		!mentionsEtcd(e.Message) && !mentionsEtcd(e.Origin) &&
-		!containsAny(e.Message, "too old", "(k3s-server)", "k3s.service: ", "larger than max")
+		!containsAny(e.Message, "too old", "(k3s-server)", "k3s.service: ", "larger than max", " DCS", "leader lock") &&
+		!isElectionLine(e) && !isGatewayMissing(e)
 }
 
 func isAboutEtcd(e *input.Entry) bool {

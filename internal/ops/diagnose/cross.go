@@ -20,13 +20,20 @@ var crossRules = []Rule{
 	{ID: "unlisted-candidate", Points: Points{MemberRemoved: 12, ClusterIDMismatch: 9, QuorumLost: -4, Partition: -4},
 		Ambiguous: true, Find: unlistedCandidate, Source: "etcdctl member list",
 		Says: msg.Mark("The member that keeps starting elections is not in the member list.")},
+	{ID: "listed-apart", Points: Points{AddressChanged: 4}, Hint: true, Find: listedApart,
+		Source: "etcdctl member list",
+		Says: msg.Mark("One member's peer URL and client URL have different addresses, unlike those of the " +
+			"others. A member updates its own client URL when it starts, but not its peer URL.")},
+	{ID: "listed-moved", Points: Points{AddressChanged: 12}, Find: listedMoved, Source: "etcdctl member list",
+		Says: msg.Mark("The other members cannot reach a member at its peer URL, and its client URL has another " +
+			"address.")},
 	{ID: "leaderless-alone", Points: Points{Partition: 6}, Ambiguous: true, Find: leaderlessAlone,
 		Source: "etcdctl endpoint status",
 		Says: msg.Mark("A member keeps starting elections, while the status table shows another member as " +
 			"the leader.")},
 }
 
-// dial is an address that a client could not connect to.
+// dial is an address that a client or a member could not connect to.
 type dial struct {
 	address string
 	line    input.Line
@@ -83,6 +90,44 @@ func unlistedAddress(a *Analysis, e *Evidence) {
 	for _, d := range a.dials {
 		if isRemoteIP(d.address) && !strings.HasSuffix(d.address, ":2380") && a.roster.serving(d.address) == nil {
 			e.quote(d.line, a.in.Members[0].Line)
+		}
+	}
+}
+
+func hostOf(urls string) string {
+	url, _, _ := strings.Cut(urls, ",")
+	host, _, _ := strings.Cut(withoutScheme(url), ":")
+	return host
+}
+
+// oddMember returns the only row of the member list with two different IP addresses. If several have two, the cluster
+// probably has a separate network for peers.
+func (a *Analysis) oddMember() (row input.Member, found bool) {
+	odd := slices.DeleteFunc(slices.Clone(a.in.Members), func(m input.Member) bool {
+		peer, client := hostOf(m.PeerURLs), hostOf(m.ClientURLs)
+		return !isRemoteIP(peer) || !isRemoteIP(client) || hasHost(m.ClientURLs, peer)
+	})
+	isSame := func(m input.Member) bool { return m.ID == odd[0].ID }
+	isOther := func(m input.Member) bool { return !isSame(m) }
+	if len(odd) == 0 || slices.ContainsFunc(odd, isOther) || !slices.ContainsFunc(a.in.Members, isOther) {
+		return row, false
+	}
+	return odd[0], true
+}
+
+func listedApart(a *Analysis, e *Evidence) {
+	if row, found := a.oddMember(); found {
+		e.quote(row.Line)
+		e.blame(row.Name)
+	}
+}
+
+func listedMoved(a *Analysis, e *Evidence) {
+	row, found := a.oddMember()
+	for _, d := range a.peerDials {
+		if found && hasHost(row.PeerURLs, d.address) {
+			e.quote(row.Line, d.line)
+			e.blame(row.Name)
 		}
 	}
 }

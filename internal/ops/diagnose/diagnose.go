@@ -7,8 +7,8 @@
 //
 // Reading order: diagnose.go, rules.go and its tables, causes.go, match.go, routine.go, rank.go, forms.go, advice.go,
 // members.go, timeline.go, then the files that implement rules (context.go, peers.go, process.go, latency.go,
-// status.go), those with one topic's rules and forms (limits.go, joins.go, cross.go, divergence.go), explain.go,
-// repairs.go, recovery.go, scenarios.go, reproduce.go and words.go.
+// status.go), those with one topic's rules and forms (limits.go, joins.go, cross.go, divergence.go, flags.go,
+// proxy.go, leases.go), explain.go, repairs.go, recovery.go, scenarios.go, reproduce.go and words.go.
 package diagnose
 
 import (
@@ -35,13 +35,15 @@ type Analysis struct {
 	exit         exit
 	distribution distribution
 	owner        owner
-	dials        dials
+	dials        dials // of clients
+	peerDials    dials // of members
 
 	aboutEtcd bool // some line so far has been
 	ordinary  int  // lines in which a member reports nothing wrong
 	raftLines int
 	remarks   []Remark
 	unruled   int // warnings and errors that match no rule and are not harmless
+	unknown   int // those of them that have no meaning either
 }
 
 // New returns an analysis that has read nothing.
@@ -50,8 +52,14 @@ func New() *Analysis {
 	for i := range Rules {
 		a.hits[i].id = Rules[i].ID
 	}
-	a.in.OnEntry, a.in.OnFrame, a.in.OnBlock = a.entry, a.exit.observeFrame, a.config.block
+	a.in.OnEntry, a.in.OnFrame, a.in.OnBlock = a.entry, a.exit.observeFrame, a.block
 	return a
+}
+
+// block takes in a run of lines that are nothing else, and reports whether they are about etcd's flags.
+func (a *Analysis) block(text string, first input.Line) bool {
+	isUsage := a.usageBlock(text, first)
+	return a.config.block(text, first) || isUsage
 }
 
 // Read reads a file. Its name labels quoted lines, and is never evidence.
@@ -94,6 +102,7 @@ type Report struct {
 	quorumLost  bool
 	hasPeers    bool // although the size may be unknown
 	statuses    int  // rows of endpoint status
+	unknown     int  // lines whose format is known, but not their message
 }
 
 // Finding is a cause that the evidence supports.
@@ -139,7 +148,7 @@ func (a *Analysis) Report() *Report {
 	}
 	evidence := a.evidence()
 	r := &Report{Counts: a.in.Counts, Unknown: a.in.Unknown, Remarks: a.remarks, Unruled: a.unruled, Health: a.health(),
-		Cluster: a.cluster(), Distribution: a.distribution.found, statuses: len(a.in.Statuses)}
+		Cluster: a.cluster(), Distribution: a.distribution.found, statuses: len(a.in.Statuses), unknown: a.unknown}
 	r.Kubernetes = a.owner.kubernetes || isKubernetes(r.Distribution)
 	r.application = a.owner.application && !r.Kubernetes
 	r.NeedsLogin = slices.ContainsFunc(a.hit("auth").lines, showsAuthIsOn)

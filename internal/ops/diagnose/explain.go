@@ -68,6 +68,9 @@ func (a *Analysis) remark(e *input.Entry, meaning *messages.Meaning) {
 	if meaning == nil && e.Cut {
 		meaning = &cutOff
 	}
+	if meaning == nil || meaning == &cutOff {
+		a.unknown++
+	}
 	kind := Remark{Meaning: meaning, Fatal: isFatal(e)}
 	if meaning == nil {
 		kind.message = shape(e.Message)

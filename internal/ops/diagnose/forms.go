@@ -13,7 +13,7 @@ type form struct {
 	cause   CauseID
 	applies func(*Finding) bool
 
-	title, sentence, explanation, look, fix, risks string
+	title, sentence, explanation, tellApart, look, fix, risks string
 
 	checks   []string
 	noRecipe bool
@@ -23,7 +23,8 @@ type form struct {
 }
 
 // forms is all special cases. The first one that applies is used.
-var forms = slices.Concat(generalForms, limitForms, joinForms, divergenceForms, tlsForms)
+var forms = slices.Concat(generalForms, limitForms, joinForms, divergenceForms, tlsForms, flagForms, proxyForms,
+	leaseForms)
 
 var generalForms = []form{
 	{cause: FileLimit, applies: citing("open-files-elsewhere"),
@@ -89,6 +90,13 @@ func citing(rules ...string) func(*Finding) bool {
 	return func(f *Finding) bool { return slices.Contains(rules, f.Evidence[0].Rule.ID) }
 }
 
+// including returns a test of whether any of a finding's evidence comes from one of some rules.
+func including(rules ...string) func(*Finding) bool {
+	return func(f *Finding) bool {
+		return slices.ContainsFunc(f.Evidence, func(e Evidence) bool { return slices.Contains(rules, e.Rule.ID) })
+	}
+}
+
 // specialize gives a finding its own copy of its cause, if the evidence shows a special case.
 func (f *Finding) specialize() {
 	for _, x := range forms {
@@ -97,6 +105,7 @@ func (f *Finding) specialize() {
 			c.Title, c.Sentence = cmp.Or(x.title, c.Title), cmp.Or(x.sentence, c.Sentence)
 			c.Explanation, c.Fix = cmp.Or(x.explanation, c.Explanation), cmp.Or(x.fix, c.Fix)
 			c.Look, c.Risks = cmp.Or(x.look, c.Look), cmp.Or(x.risks, c.Risks)
+			c.TellApart = cmp.Or(x.tellApart, c.TellApart)
 			if x.scenario != nil || x.notSimulated != "" {
 				c.Scenario, c.NotSimulated = x.scenario, x.notSimulated
 			}

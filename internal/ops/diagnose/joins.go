@@ -35,12 +35,26 @@ var joinRules = []Rule{
 		Source:   "etcdserver/api/membership/cluster.go, ValidateClusterAndAssignIDs",
 		Messages: []string{"error validating peerURLs", "member count is unequal", "unmatched member while checking"},
 		Says:     msg.Mark("A joining member's `--initial-cluster` differs from the cluster's member list.")},
+	{ID: "join-gave-up", When: isJoinTimeout, Source: "k3s, pkg/etcd/etcd.go, join",
+		Messages: []string{"etcd cluster join failed"}, Says: msg.Mark("A server gave up joining the cluster.")},
+	{ID: "join-blocked", Points: Points{Partition: 8, MemberDown: 3}, Ambiguous: true, Find: joinBlocked,
+		Source: "k3s, pkg/etcd/etcd.go, join",
+		Says:   msg.Mark("A server gave up joining, because its packets did not reach a member's client port.")},
 	{ID: "join-timeout", Points: Points{MemberNotStarted: 8}, Ambiguous: true, Source: "kubeadm, util/etcd/etcd.go",
 		Messages: []string{"timeout waiting for etcd cluster to be available"},
 		Says:     msg.Mark("kubeadm added a member, and then waited in vain for it to answer.")},
 }
 
 var joinForms = []form{
+	{cause: Partition, applies: citing("join-blocked"), checks: []string{"own-status", "reach-peer"},
+		title:    msg.Mark("A firewall blocks a joining server"),
+		sentence: msg.Mark("A server cannot join, because it cannot reach etcd's client port on another server."),
+		explanation: msg.Mark("A joining server asks a member on port 2379 to add it. A firewall that rejects the " +
+			"connection often causes `no route to host`, and one that drops it causes a timeout."),
+		tellApart: msg.Mark("If the host in the error does not answer on any port, it is down or the address is wrong."),
+		look:      msg.Mark("Run it on the server in the error. If etcd answers there, the network is at fault."),
+		fix:       msg.Mark("Allow TCP ports 2379 and 2380 between all servers, in both directions. Then join again."),
+		risks:     msg.Mark("Open these ports only to the other servers, because etcd holds all of the cluster's data.")},
 	{cause: MemberDown, applies: citing("join-check"), checks: []string{"health", "members"}, noRecipe: true,
 		sentence: msg.Mark("A node cannot join, because a member in etcd's list does not answer."),
 		explanation: msg.Mark("kubeadm checks every member before it adds one. A node that was deleted or " +
@@ -86,5 +100,16 @@ func joinRefused(a *Analysis, e *Evidence) {
 		if strings.Contains(l.Text, "connection refused") {
 			e.quote(l)
 		}
+	}
+}
+
+func isJoinTimeout(e *input.Entry) bool {
+	return containsAny(e.Message, "deadline exceeded", "no route to host", "i/o timeout")
+}
+
+func joinBlocked(a *Analysis, e *Evidence) {
+	gaveUp, unroutable := a.hit("join-gave-up"), a.hit("client-unroutable")
+	if gaveUp.count > 0 && unroutable.count > 0 {
+		e.quote(unroutable.lines[0], gaveUp.lines[0])
 	}
 }

@@ -145,6 +145,20 @@ func longPause(a *Analysis, e *Evidence) {
 	}
 }
 
+// pauseWithVotes finds a leader that was silent for so long that a follower started an election. A slow fsync that was
+// logged would be the reason, and a follower that also asks at other times has a problem of its own.
+func pauseWithVotes(a *Analysis, e *Evidence) {
+	const sameMoment = 5 * second
+	late, votes := a.hit("late-heartbeats"), a.hit("votes-ignored")
+	if late.count == 0 || votes.count == 0 || a.hit("slow-fdatasync").count > 0 {
+		return
+	}
+	isAnotherTime := func(at int64) bool { return distance(at, late.times[0]) > sameMoment }
+	if !slices.ContainsFunc(votes.times, isAnotherTime) {
+		e.quote(late.lines[0], votes.lines[0])
+	}
+}
+
 // pauseWithFastDisk finds such a heartbeat on a cluster whose histograms rule out the disk.
 func pauseWithFastDisk(a *Analysis, e *Evidence) {
 	var fast Evidence

@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -72,6 +73,7 @@ type hit struct {
 	count     int
 	worst     int64 // of the rule's Measure
 	lines     []input.Line
+	detail    msg.Text // from the rule's Detail
 	writers   []*source
 	occasions []int64 // the times of the latest ones
 	repeated  bool
@@ -84,6 +86,9 @@ type hit struct {
 func (h *hit) add(rule *Rule, e *input.Entry, writer *source) {
 	const timesMax = 200
 	h.count, h.isServers = h.count+1, h.isServers || e.Server
+	if rule.Detail != nil && h.count == 1 {
+		h.detail = rule.Detail(e)
+	}
 	h.episode.add(e, writer.author)
 	h.isPlaced = h.isPlaced || isAboutEtcd(e)
 	if n := len(h.times); n == 0 || n < timesMax && distance(h.times[n-1], e.At) >= burstGap {
@@ -112,8 +117,12 @@ func distance(a, b int64) int64 { return max(a-b, b-a) }
 func (a *Analysis) entry(e *input.Entry) (known bool) {
 	a.distribution.observe(e.Line.Text)
 	a.owner.observe(e.Line.Text)
+	e.Server = e.Server || namesEtcdsFlag(e)
 	if isForeign(e) {
 		return false
+	}
+	if e.Server && e.Level != "info" && e.Level != "debug" && e.EndsInMessage() {
+		e.Message = cmp.Or(messages.Complete(e.Message), e.Message)
 	}
 	if !e.Server && !e.Client && !e.Foreign && isServerMessage(e) {
 		e.Server = true
@@ -149,6 +158,9 @@ func (a *Analysis) entry(e *input.Entry) (known bool) {
 	switch {
 	case e.Message == overloaded:
 	case known:
+	case isLeaseConflict(e):
+		a.remark(e, &leaseConflict)
+		return true
 	case e.Server && e.Level == "":
 		// Some wrappers drop the level.
 		if meaning := meaningOf(e); meaning != nil {
@@ -186,6 +198,9 @@ func soundsWrong(s string) bool {
 // observe passes a member's log line to the parts that follow the cluster's state.
 func (a *Analysis) observe(e *input.Entry) {
 	a.repairs.observe(e, &a.roster)
+	if e.Level != "info" {
+		a.peerDials.observe(e)
+	}
 	switch e.Message {
 	case "starting an etcd server":
 		a.config.startup(e)
@@ -229,6 +244,9 @@ func (a *Analysis) evidence() (list []Evidence) {
 		} else if h.count > 0 {
 			e = Evidence{Lines: h.lines, hint: !h.repeated, Worst: h.worst, Detail: lineCount(h.count)}
 			e.vague = rule.When != nil && !h.isPlaced // Another program could have printed the same.
+			if rule.Detail != nil {
+				e.Detail = h.detail
+			}
 			if h.worst > 0 {
 				e.Detail = msg.New("%v, up to %s", e.Detail, timeSpan(h.worst))
 			}

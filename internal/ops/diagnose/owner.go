@@ -22,7 +22,8 @@ var (
 		"/registry/namespaces", "/registry/masterleases", "/registry/services/specs", "/registry/services/endpoints",
 		"/registry/deployments", "/registry/apiextensions", "[-]etcd", "GuaranteedUpdate", "Error creating leases",
 		"Unable to create storage backend", "error creating storage factory", "apiserver received an error",
-		"etcd static pod", "/kube-apiserver", "kube-apiserver[", "kube-etcd"}
+		"etcd static pod", "/kube-apiserver", "kube-apiserver[", "kube-etcd",
+		"kube-system/kube-controller-manager", "kube-system/kube-scheduler"}
 	applicationMarks = []string{"apisix", "config_etcd.lua", "patroni", "with dcs", "milvus", "by-dev/", "rootcoord",
 		"vitess", "vttablet", "mayastor", "skydns", "cilium-etcd", "m3db", "/bitnami/etcd"}
 )

@@ -3,6 +3,7 @@ package diagnose
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
 
@@ -19,11 +20,12 @@ type Rule struct {
 	Absence   bool // it rests on lines that are missing, so it needs an unfiltered log and never makes a cause likely
 	Unusual   bool // although it is weak, a healthy cluster does not produce it
 
-	Messages []string                // any of these, starting at a word in a line's message or error
-	When     func(*input.Entry) bool // a further condition on the line
-	Repeats  int                     // the occasions within five minutes that it takes to count
-	Measure  string                  // the field with a duration whose maximum is reported
-	Local    bool                    // the affected member is the one that wrote the line
+	Messages []string                    // any of these, starting at a word in a line's message or error
+	When     func(*input.Entry) bool     // a further condition on the line
+	Repeats  int                         // the occasions within five minutes that it takes to count
+	Measure  string                      // the field with a duration whose maximum is reported
+	Detail   func(*input.Entry) msg.Text // describes the first line, in place of the number of lines
+	Local    bool                        // the affected member is the one that wrote the line
 
 	Find func(*Analysis, *Evidence) // quotes at least one line if the rule applies
 }
@@ -49,4 +51,4 @@ func (r *Rule) Suggests() (list []*Cause) {
 
 // Rules is all rules.
 var Rules = slices.Concat(memberRules, availabilityRules, latencyRules, clientRules, monitoringRules, limitRules,
-	joinRules, crossRules, divergenceRules)
+	joinRules, crossRules, divergenceRules, flagRules, proxyRules, leaseRules)

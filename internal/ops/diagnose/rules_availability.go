@@ -105,7 +105,8 @@ var availabilityRules = []Rule{
 		Says:   msg.Mark("The cluster lost its leader several times within 15 minutes.")},
 	{ID: "leader-lost", Points: Points{SlowDisk: 3, MemberDown: 2, ProcessStalled: 1, FrequentElections: 1}, Hint: true,
 		Source: "go.etcd.io/raft, node.go, run", Says: msg.Mark("The leader changed."),
-		Messages: []string{"lost leader", "etcdserver: leader changed", "due to previous leader failure"}},
+		Messages: []string{"lost leader", "etcdserver: leader changed", "due to previous leader failure",
+			"not a primary lessor"}},
 	{ID: "leader-transfer", Source: "go.etcd.io/raft, raft.go, stepLeader", Messages: []string{"received MsgTimeoutNow"},
 		Says: msg.Mark("Leadership was transferred on purpose.")},
 }

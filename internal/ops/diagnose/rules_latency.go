@@ -36,6 +36,10 @@ var latencyRules = []Rule{
 			"leader is overloaded likely"},
 		Source: "etcdserver/raft.go, processMessages",
 		Says:   msg.Mark("The leader sent heartbeats late. etcd blames the disk without measuring it.")},
+	{ID: "pause-with-votes", Points: Points{ProcessStalled: 6, SlowDisk: 2, Partition: -4}, Hint: true,
+		Find: pauseWithVotes, Source: "etcdserver/raft.go, processMessages; go.etcd.io/raft, raft.go, Step",
+		Says: msg.Mark("The leader's heartbeats were late just as a follower asked for votes. That request arrived, " +
+			"so the network worked, and the leader had been silent.")},
 	{ID: "long-pause", Points: Points{ProcessStalled: 9}, Absence: true, Find: longPause,
 		Source: "etcdserver/raft.go, processMessages",
 		Says:   msg.Mark("The leader sent nothing for over a second, and no slow fsync accounts for it.")},

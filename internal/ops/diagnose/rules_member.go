@@ -161,7 +161,7 @@ var memberRules = []Rule{
 			"URL address does not have the form",
 			"for flag -", "cannot listen on TLS for", "multiple discovery or bootstrap flags",
 			"--initial-cluster must include", "Only one usage of each socket address",
-			"file already locked"}, When: concernsEtcd},
+			"file already locked"}, When: isWrongFlag},
 	{ID: "data-dir", Points: Points{PermissionDenied: 3, BadFlags: 3}, Hint: true, Unusual: true, Local: true,
 		Source: "etcdserver/bootstrap.go", Messages: []string{"cannot access data directory"},
 		Says: msg.Mark("etcd could not use its data directory.")},

@@ -117,6 +117,11 @@ func (t *timeline) observe(e *input.Entry, r *roster) {
 		if e.Field("rtt") == "0s" || e.Field("rtt") == "0" {
 			add(neverSeen, peerOf(e))
 		}
+	case "failed to send database snapshot":
+		kind, _ := failure(e)
+		if kind == refused || kind == unroutable { // Its other errors can be the sender's own.
+			add(kind, peerOf(e))
+		}
 	case "lost leader":
 		add(lostLeader, local)
 	case "is starting a new election":
@@ -146,6 +151,8 @@ func peerOf(e *input.Entry) string {
 // failure says how an attempt to reach a peer has failed. It reports false if the fault is not the peer's.
 func failure(e *input.Entry) (kind eventKind, failed bool) {
 	switch problem := e.Field("error"); {
+	case isProxyError(problem): // The request never got as far as the peer.
+		return 0, false
 	case containsAny(problem, "connection refused", "actively refused"):
 		return refused, true
 	case containsAny(problem, "no route to host", "is unreachable", "lookup ", "waiting for connection"),

@@ -188,6 +188,9 @@ func (r *Report) Coverage() msg.Text {
 		list = append(list, msg.Plural(c.Unknown, "%s line (%d%%) was not understood.",
 			"%s lines (%d%%) were not understood.",
 			count(c.Unknown), max(1, (100*c.Unknown+c.Total()/2)/c.Total())))
+	} else if r.unknown > 0 {
+		list = append(list, msg.Plural(r.unknown, "%s line has a message that was not understood.",
+			"%s lines have messages that were not understood.", count(r.unknown)))
 	} else if c.Total() > 0 {
 		list = append(list, msg.New("All were understood."))
 	}

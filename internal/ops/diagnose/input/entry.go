@@ -25,10 +25,15 @@ type Entry struct {
 
 	fields object
 	rest   string // what follows a JSON line
+
+	endsInMessage bool
 }
 
 // Field returns the value of a field, or "".
 func (e *Entry) Field(key string) string { return e.fields.text(key) }
+
+// EndsInMessage reports whether a line of JSON is cut off in the middle of its message.
+func (e *Entry) EndsInMessage() bool { return e.endsInMessage }
 
 // Duration returns a field that holds a duration, in µs.
 func (e *Entry) Duration(key string) int64 {
@@ -92,6 +97,7 @@ func (e *Entry) parseJSON(s string) bool {
 		return false
 	}
 	e.Level, e.Cut = strings.ToLower(e.Field("level")), e.rest == "" && !strings.HasSuffix(s, "}")
+	e.endsInMessage = e.Cut && strings.HasSuffix(s, e.Message)
 	ts := e.Field("ts")
 	e.Dated = ts != ""
 	if at, _, ok := dated(ts); ok {

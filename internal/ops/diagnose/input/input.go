@@ -3,8 +3,8 @@
 // Each line is recognized by its shape, so the parts can come in any order and without file names. Log lines are passed
 // on one at a time and are not kept. Everything else is small, and is collected in the Reader.
 //
-// Reading order: input.go, lines.go, array.go, join.go, wrapper.go, stamp.go, entry.go, older.go, etcdctl.go,
-// metrics.go, json.go.
+// Reading order: input.go, lines.go, array.go, join.go, wrapper.go, tag.go, stamp.go, entry.go, older.go,
+// etcdctl.go, metrics.go, json.go.
 package input
 
 import (

@@ -75,7 +75,7 @@ func unwrapJSON(e *Entry, s string) (content string, more bool) {
 	}
 	if o.raw("MESSAGE") != "" {
 		e.At, e.Origin = o.number("__REALTIME_TIMESTAMP"), o.text("_HOSTNAME")
-		e.Server = o.text("SYSLOG_IDENTIFIER") == "etcd"
+		e.Server = isEtcdTag(o.text("SYSLOG_IDENTIFIER"))
 		return o.text("MESSAGE"), false
 	}
 	isExported := o.raw("timestamp") != "" || o.raw("@timestamp") != "" || o.raw("_source") != ""
@@ -98,13 +98,14 @@ func unwrapDated(e *Entry, s string) (content string, more bool) {
 	e.At, rest = at, strings.TrimLeft(rest, " ")
 	host, after, _ := strings.Cut(rest, " ")
 	tag, message, _ := strings.Cut(after, " ")
+	program := strings.TrimRight(tag, "[0123456789]:")
 	switch {
 	case host == "stderr" || host == "stdout":
 		return message, tag == "P"
-	case strings.HasSuffix(tag, ":") && isHost(host) && isHost(strings.TrimRight(tag, "[0123456789]:")) &&
-		(strings.HasSuffix(tag, "]:") || host[0] >= 'a' || host[0] <= '9'):
-		e.Origin, e.Server = host, hasPrefix(tag, "etcd[", "etcd:")
-		e.Program = strings.TrimRight(tag, "[0123456789]:")
+	case strings.HasSuffix(tag, "]:") && isHost(host) && isTag(program),
+		strings.HasSuffix(tag, ":") && isHost(host) && isHost(program) && (host[0] >= 'a' || host[0] <= '9'):
+		e.Origin, e.Program = host, program
+		e.Server = isEtcdTag(program)
 		return message, false
 	case isLeveled(rest):
 		return s, false // The time is etcd's own.
@@ -123,8 +124,8 @@ func unwrapLoosely(e *Entry, s string) string {
 	if end := strings.Index(start, "]: "); end > 0 {
 		name := strings.TrimRight(start[:end], "0123456789")
 		program, found := strings.CutSuffix(name[strings.LastIndexByte(name, ' ')+1:], "[")
-		if found && len(name) < end && isHost(program) && program == strings.ToLower(program) {
-			e.Program, e.Server = program, program == "etcd"
+		if found && len(name) < end && isTag(program) && program == strings.ToLower(program) {
+			e.Program, e.Server = program, isEtcdTag(program)
 			return s[end+len("]: "):]
 		}
 	}

@@ -87,6 +87,28 @@ func Lookup(message string) *Meaning {
 	return begun(lists[:], message)
 }
 
+// Complete returns the only message that begins with the start of one, or "". It trusts a shorter start than Lookup
+// does, so the caller must know that etcd logged it as a warning or an error, and that the rest was cut off.
+func Complete(start string) (message string) {
+	const shortest = 12
+	start = strings.TrimRight(start, ">….")
+	if len(start) < shortest {
+		return ""
+	}
+	for _, list := range load().keyed {
+		for _, p := range list {
+			if !strings.HasPrefix(p.head, start) {
+				continue
+			}
+			if message != "" || len(p.parts) > 0 {
+				return ""
+			}
+			message = p.head
+		}
+	}
+	return message
+}
+
 // bare removes what the Go runtime appends to a panic, and what etcd 3.4 appends to a line that it logs only once.
 func bare(message string) string {
 	message = strings.TrimSpace(message)
