@@ -11,7 +11,7 @@ ARG TARGETOS TARGETARCH
 RUN CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
     go build -trimpath -ldflags='-s -w' -o /out/etcdscope ./cmd/etcdscope && mkdir /out/data
 
-FROM gcr.io/distroless/static-debian12:nonroot
+FROM gcr.io/distroless/static-debian13:nonroot
 COPY --from=build /out/etcdscope /usr/local/bin/etcdscope
 COPY --from=build /src/LICENSE /src/notices.txt /usr/share/doc/etcdscope/
 COPY --from=build --chown=65532:65532 /out/data /data
