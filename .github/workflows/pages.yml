@@ -27,10 +27,10 @@ jobs:
             archive=etcdscope-site-${tag#v}.tar.gz
             assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
             grep -qxF "$archive" <<<"$assets" || continue
-            gh release download "$tag" --pattern "$archive" --dir "$RUNNER_TEMP"
-            mkdir -p "dist/v/${tag#v}"
-            tar -xzf "$RUNNER_TEMP/$archive" -C "dist/v/${tag#v}"
+            gh release download "$tag" --pattern "$archive" --dir "$RUNNER_TEMP/releases"
           done
+          shopt -s nullglob
+          .ci/pages-site.sh dist "$RUNNER_TEMP"/releases/*.tar.gz
         env:
           GH_TOKEN: ${{ github.token }}
       - uses: actions/upload-pages-artifact@v5
