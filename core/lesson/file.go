@@ -175,6 +175,9 @@ func (p *parser) part(s part) {
 	case "goal":
 		for _, line := range p.script(s, "run until ", 0) {
 			f.Goal = line.(script.RunUntil)
+			if f.Goal.Goal == script.UntilExpr && f.Goal.Within == 0 { // A lesson's solution is played for that long.
+				p.fail(line.Where().Line, "The goal has no time limit. Add one, such as within 10s.")
+			}
 		}
 	case "panel":
 		f.Panel = strings.TrimSpace(s.text)

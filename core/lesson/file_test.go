@@ -56,7 +56,7 @@ func TestMistakes(t *testing.T) {
 		{"B n1.commit > 9\n", "B n1.comit > 9\n", `line 14, column 3: Unknown fact "n1.comit"`},
 		{"A value", "D value", "line 13, column 1: This option has the wrong letter"},
 		{"leader != n1 and leader", "leader != n1 nor leader", `line 18, column 14: Unexpected "nor"`},
-		{" within 8s", "", "line 20, column 93: The command is incomplete"},
+		{" within 8s", "", "line 20, column 1: The goal has no time limit"},
 		{"-- goal --", "-- gaol --", `line 19, column 1: Unknown section "gaol"`},
 		{"minutes 2", "", "line 1, column 1: The lesson has no track"},
 		{"-- solution --", "-- vary --", "line 1, column 1: A section is missing"},
