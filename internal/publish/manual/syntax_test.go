@@ -156,12 +156,21 @@ func TestSyntaxOfCommandsAndStatements(t *testing.T) {
 	}
 }
 
+// kubectl checks its arguments only when it runs. A command may then fail because of the cluster's state, but not with
+// a usage error or as something that is not simulated.
 func TestSyntaxOfKubectl(t *testing.T) {
-	for _, row := range rowsOf(t, "core/cobra/kubectl.go", "kubectl") {
-		checkForm(t, "kubectl "+row[0])
-	}
-	for _, row := range rowsOf(t, "core/cobra/kubectl.go", "creations") {
-		checkForm(t, "kubectl create "+row[0])
+	const setup = "config members=1\napiserver add\nrun 1s\nkubectl create deployment web --image=nginx\nrun 1s\n"
+	const manifest = `echo '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"web"}}' | `
+	misused := regexp.MustCompile(`etcdscope: |unknown |See 'kubectl|required|must |line \d+, column`)
+	for table, prefix := range map[string]string{"kubectl": "kubectl ", "creations": "kubectl create "} {
+		for _, row := range rowsOf(t, "core/cobra/kubectl.go", table) {
+			for _, line := range spellings(prefix + row[0]) {
+				problem := complaint(t, setup+manifest+"timeout 1 "+line)
+				if misused.MatchString(problem) {
+					t.Errorf("the manual allows %q, but: %s", line, problem)
+				}
+			}
+		}
 	}
 }
 
@@ -198,8 +207,8 @@ func TestSyntaxOfFilters(t *testing.T) {
 	}
 }
 
-// complaint runs a script, and returns its transcript if the shell wrote to standard error.
-func complaint(t *testing.T, text string) string {
+// complaint runs a script, and returns what its shell wrote to standard error.
+func complaint(t *testing.T, text string) (problem string) {
 	t.Helper()
 	statements, err := shell.Script(text)
 	if err != nil {
@@ -211,8 +220,10 @@ func complaint(t *testing.T, text string) string {
 		t.Fatal(err)
 	}
 	r.Run()
-	if !strings.Contains(transcript.String(), "complains") {
-		return ""
+	for line := range strings.Lines(transcript.String()) {
+		if strings.Contains(line, " complains ") {
+			problem += line
+		}
 	}
-	return transcript.String()
+	return problem
 }
