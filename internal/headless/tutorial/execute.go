@@ -164,13 +164,10 @@ func (s *Session) runCommand(r *Result) {
 // reject ends a command that the shell cannot read.
 func (r *Result) reject(err error) {
 	mistake, fromShell := errors.AsType[*shell.Error](err)
-	isMisspelled := slices.ContainsFunc(r.Step.Calls, func(c codeblock.Call) bool {
-		return codeblock.IsMisspelled(c.Program())
-	})
 	switch {
 	case !fromShell:
 		r.end(Failed, msg.Of(err))
-	case mistake.NotSimulated && !isMisspelled:
+	case mistake.NotSimulated && !r.misspellsTool():
 		r.end(NotSimulated, mistake.Mistake.Problem())
 	default:
 		r.end(Failed, mistake.Mistake.Problem())

@@ -95,6 +95,8 @@ func (r *Result) outcome() Verdict {
 		return Verdict{Status: Failed, Why: msg.New("This would wait forever, because etcd is using the data directory")}
 	case slices.ContainsFunc(r.Output, isRefusal):
 		return Verdict{Status: NotSimulated}
+	case slices.ContainsFunc(r.linesOf(true), innerRefusal().MatchString) && !r.misspellsTool():
+		return Verdict{Status: NotSimulated}
 	case r.mergesHosts():
 		return Verdict{Status: NotSimulated,
 			Why: msg.New("Several hosts were taken for the same machine. Call them n1, n2 and n3")}
@@ -259,6 +261,13 @@ func (r *Result) compared(running bool) Verdict {
 // isRefusal reports whether the simulator is speaking, and not the program.
 func isRefusal(p compare.Piece) bool {
 	return p.Stderr && strings.Contains("\n"+p.Text, "\netcdscope: ")
+}
+
+// innerRefusal is how the shell refuses a script that it has read only while running, as for ssh with a variable.
+var innerRefusal = lazy.Regexp(`^\w+: line \d+, column \d+: (?:Unknown command|.* is not simulated)`)
+
+func (r *Result) misspellsTool() bool {
+	return slices.ContainsFunc(r.Step.Calls, func(c codeblock.Call) bool { return codeblock.IsMisspelled(c.Program()) })
 }
 
 func waitsForDatabase(p compare.Piece) bool {

@@ -29,7 +29,6 @@ func (p *Planner) startNewMember(s *Step) {
 		g.joining = false
 		if g.configures || isComposeUp(words) {
 			p.doubtConfiguration(s)
-			g.standIn = !p.plan.Start.isAuthors
 		}
 	case clearsMachine(words):
 		s.decline(Skip, msg.New("This is meant for the new member's machine, which has nothing on it yet"))

@@ -38,27 +38,35 @@ func (p *Planner) declineOwnCluster(s *Step) {
 		p.declineServer(s, flagsOf(s.Calls[server].Words[1:]))
 	case s.StartsUnit() && g.configures:
 		p.doubtConfiguration(s)
-		g.standIn = !p.plan.Start.isAuthors
 	case s.Origin != Typed && p.editsConfiguration(s):
 		g.configures = true
+		p.beginStandIn()
 		s.Unproven = unreadConfiguration()
 		if touchesSystemFile(s) {
 			s.decline(NotSimulated, s.Unproven)
 		}
-	case p.plan.Start.replacesOwn && s.Origin&inBlock != 0 && provisionsMachine(s):
+	case isAny(first, "", "export") && isConfiguration().MatchString(s.Syntax.Text): // It may be an environment file.
+		g.configures = true
+	case (p.plan.Start.replacesOwn || g.standIn) && s.Origin&inBlock != 0 && provisionsMachine(s):
 		s.decline(NotSimulated, p.whyNotOwn())
 	}
 }
 
+// beginStandIn notes that the cluster is not the page's from here on, unless its author has chosen it.
+func (p *Planner) beginStandIn() { p.progress.standIn = !p.plan.Start.isAuthors }
+
 func (p *Planner) declineServer(s *Step, flags []Flag) {
 	s.Flags = flags
 	s.decline(NotSimulated, p.whyNotOwn())
-	p.progress.standIn = !p.plan.Start.isAuthors
+	p.beginStandIn()
 }
 
 func (p *Planner) whyNotOwn() msg.Text {
 	if why := p.plan.Start.whyNotOwn; !why.IsZero() {
 		return msg.New("The page's own cluster is not simulated, because %v", why)
+	}
+	if p.progress.configures {
+		return unreadConfiguration()
 	}
 	return msg.New("The simulated cluster is already running, so this does not start another")
 }
@@ -71,6 +79,7 @@ func unreadConfiguration() msg.Text {
 func (p *Planner) doubtConfiguration(s *Step) {
 	s.Unproven = unreadConfiguration()
 	s.Flags, p.progress.unchecked = p.progress.unchecked, nil
+	p.beginStandIn()
 }
 
 // editsConfiguration reports whether a step changes one of etcd's files. If that is a unit, its flags are checked.

@@ -23,7 +23,7 @@ type progress struct {
 
 	configures bool   // it has shown or changed etcd's configuration files
 	unchecked  []Flag // of the unit files that it has shown, until a step has checked them
-	standIn    bool   // it has started its own cluster, and a ready one has taken the place of that
+	standIn    bool   // it has configured its own cluster, and a ready one has taken the place of that
 	isolated   bool   // its last container cannot be reached from the host
 
 	disturbed  bool     // it has stopped a member, or changed the membership
@@ -46,8 +46,10 @@ func (p *Planner) enter(block int) {
 	p.progress.addedHere = false
 
 	b := &p.plan.Blocks[block]
-	if !b.Runnable && !b.Skip && !b.isOutput && isConfiguration().MatchString(b.Text) {
+	isShown := !b.Runnable && !b.Skip && !b.isOutput
+	if isShown && p.isReady() && isConfiguration().MatchString(b.Text) {
 		p.progress.configures = true
+		p.beginStandIn()
 		p.progress.unchecked = push(p.progress.unchecked, unitFlags(b.Text)...)
 	}
 }

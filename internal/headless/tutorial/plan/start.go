@@ -154,9 +154,8 @@ func (d *draft) startWithKubeadm(page *survey) {
 	for _, c := range page.commands {
 		visited = append(visited, remoteHosts(c.First().Words)...)
 	}
-	slices.Sort(visited)
 	loops := slices.ContainsFunc(page.commands, func(c surveyed) bool { return c.Loops != nil })
-	needsSeveral := len(hosts) > 1 || len(slices.Compact(visited)) > 1 || loops ||
+	needsSeveral := len(hosts) > 1 || len(distinctHosts(visited, isLocal)) > 1 || loops ||
 		page.has(calling("etcdctl", "member", "remove")) || page.has(calling("etcdctl", "move-leader"))
 	if !needsSeveral {
 		d.set("members=1")
