@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/live/control"
 )
 
 // Streams are what the program reads and writes.
@@ -111,21 +112,11 @@ func help(args []string, s Streams) int {
 	if len(args) == 1 && slices.Contains(ownHelp, args[0]) {
 		return Main([]string{args[0], "--help"}, s)
 	}
-	found := false
-	for _, v := range script.Verbs() {
-		if name := strings.Join(args, " "); v.Name != name && !strings.HasPrefix(v.Name, name+" ") {
-			continue
-		}
-		found = true
-		fmt.Fprintf(s.Out, "%s\n  %s\n", v.Usage, v.Help)
-		for _, x := range v.Examples {
-			fmt.Fprintf(s.Out, "  > %s\n", x)
-		}
+	text, err := control.Describe(strings.Join(args, " "))
+	if err != nil {
+		fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
+		return usage
 	}
-	if found {
-		return ok
-	}
-	fmt.Fprintf(s.Err, "etcdscope: unknown script command %q. To list them, run: etcdscope help\n",
-		strings.Join(args, " "))
-	return usage
+	fmt.Fprint(s.Out, text)
+	return ok
 }

@@ -9,15 +9,12 @@ import (
 	"os/signal"
 	"runtime"
 	"runtime/debug"
-	"strings"
 	"sync/atomic"
-	"syscall"
 
 	"github.com/pkg/browser"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/headless/budget"
 	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/live"
@@ -48,7 +45,7 @@ func runCluster(args []string, s Streams) int {
 	}
 	defer budget.New(budget.Process{}, o.config.MemoryBudget()).Limit()()
 
-	interrupted, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	interrupted, stop := signal.NotifyContext(context.Background(), stopSignals()...)
 	defer stop()
 	c := &liveCluster{options: o, streams: s, notices: newNotices(s.Err)}
 	defer c.notices.close()
@@ -96,7 +93,7 @@ func (c *liveCluster) open(ctx context.Context) (err error) {
 	}
 
 	c.instance, err = live.Open(options)
-	if errors.Is(err, syscall.EADDRINUSE) {
+	if isPortBusy(err, runtime.GOOS) {
 		return fmt.Errorf("%w\nIs etcd running? Choose other ports with --port, or pass --port 0 to pick free ones", err)
 	}
 	if err != nil || c.file == nil {
@@ -135,12 +132,7 @@ func (c *liveCluster) greet() {
 
 	if len(o.program) == 0 {
 		_, _ = fmt.Fprintln(errOut)
-		var exports strings.Builder
-		for _, variable := range c.instance.Environment() {
-			name, value, _ := strings.Cut(variable, "=")
-			exports.WriteString("export " + name + "=" + script.Word(value) + "\n")
-		}
-		_, _ = io.WriteString(c.streams.Out, exports.String())
+		_, _ = io.WriteString(c.streams.Out, assignments(c.instance.Environment(), runtime.GOOS, os.Getenv))
 		_, _ = fmt.Fprint(errOut, "\nType a fault here, such as \"crash leader\", or \"help\" for more. Ctrl+C stops the "+
 			"cluster.\n")
 	}
@@ -155,7 +147,7 @@ func (c *liveCluster) run(interrupted context.Context) (code int, err error) {
 	scriptEnded := c.startScript()
 
 	if len(c.options.program) > 0 {
-		code, err = c.runProgram(stopped)
+		code, err = c.runProgram(interrupted, stopped)
 	} else {
 		go c.readTerminal(running, stop)
 		select {
@@ -168,25 +160,8 @@ func (c *liveCluster) run(interrupted context.Context) (code int, err error) {
 	stop()
 	err = errors.Join(err, <-stopped)
 	<-scriptEnded
+	c.warnOfMissedFaults()
 	return code, err
-}
-
-// startScript returns a channel that is closed when the script has ended, or the cluster has.
-func (c *liveCluster) startScript() <-chan struct{} {
-	ended := make(chan struct{})
-	job, _ := c.instance.Cluster.Start(c.options.script, realtime.WithOutput) // It has been checked.
-	go func() {
-		defer close(ended)
-		name := c.options.scriptFile
-		err := job.Wait(context.Background(), c.notices)
-		if failure, is := errors.AsType[*realtime.Failure](err); is {
-			c.scriptFailed.Store(true)
-			c.notices.add(fmt.Sprintf("%s:%d:%d: %v", name, failure.Pos.Line, failure.Pos.Col, failure))
-		} else if err != nil && name != "" {
-			c.notices.add(name + ": the cluster stopped before the script had finished, so some of its lines never ran")
-		}
-	}()
-	return ended
 }
 
 func (c *liveCluster) saveRecording() error {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -12,7 +13,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/live"
 	"github.com/etcdscope/etcdscope/internal/live/realtime"
 )
@@ -60,7 +60,7 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 		printHelp(s.Out, "cluster", f)
 		return nil, err
 	case err != nil:
-		return nil, err
+		return nil, cmp.Or(settingAsFlag(f, args), err)
 	case o.port != 0 && (o.port < 2 || o.port > live.PortMax):
 		return nil, fmt.Errorf("--port must be 0, or from 2 to %d", live.PortMax)
 	case o.token != "" && len(o.token) < tokenMin:
@@ -75,6 +75,35 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 		_, err = exec.LookPath(o.program[0])
 	}
 	return &o, err
+}
+
+// settingAsFlag returns an error for the first setting that is written like one of etcd's flags, if there is one.
+func settingAsFlag(f *flag.FlagSet, args []string) error {
+	for i, arg := range args {
+		name, value, hasValue := strings.Cut(arg, "=")
+		key := strings.TrimLeft(name, "-")
+		if key == name || f.Lookup(key) != nil || script.SettingOf(key) == nil {
+			continue
+		}
+		following := args[i+1:]
+		if hasValue {
+			following = []string{value}
+		}
+		return fmt.Errorf("%s is a setting, not a flag. Write it as %s", key, asSetting(key, following))
+	}
+	return nil
+}
+
+// asSetting returns KEY=VALUE, where the value is the first of the following arguments if that can be one.
+func asSetting(key string, following []string) string {
+	if len(following) == 0 || strings.HasPrefix(following[0], "-") {
+		return key + "=VALUE"
+	}
+	other, _, isPair := strings.Cut(following[0], "=")
+	if isPair && script.SettingOf(other) != nil {
+		return key + "=VALUE"
+	}
+	return key + "=" + following[0]
 }
 
 // configure reads the script and the settings. Those on the command line override the script's.
@@ -94,8 +123,11 @@ func (o *clusterOptions) configure(settings []string, s Streams) error {
 			set(p.Key, p.Value)
 		}
 	}
-	for _, setting := range settings {
+	for i, setting := range settings {
 		key, value, isPair := strings.Cut(setting, "=")
+		if !isPair && script.SettingOf(key) != nil {
+			return fmt.Errorf("%s is a setting. Write it as %s", key, asSetting(key, settings[i+1:]))
+		}
 		if !isPair {
 			return fmt.Errorf("%q is not a setting such as members=5. To run a program, put -- before it", setting)
 		}
@@ -113,7 +145,7 @@ func (o *clusterOptions) readScript(s Streams) (line script.Config, err error) {
 	if err != nil {
 		return line, err
 	}
-	o.script, err = shell.Script(text)
+	o.script, err = realtime.Parse(text)
 	if err == nil && len(o.script) == 0 {
 		return line, fmt.Errorf("%s: the script has no commands", o.scriptFile)
 	}

@@ -1,29 +1,49 @@
 package cli
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
 	"syscall"
+	"time"
+
+	"github.com/etcdscope/etcdscope/cmd/internal/proctree"
 )
+
+// stopSignals returns the signals that end a cluster and its program.
+func stopSignals() []os.Signal {
+	if signal.Ignored(syscall.SIGHUP) { // Asking for it would defeat nohup.
+		return []os.Signal{os.Interrupt, syscall.SIGTERM}
+	}
+	return []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP}
+}
+
+// childGrace is how long a signaled program's children may outlive it.
+const childGrace = 5 * time.Second
 
 // runProgram runs the command that follows "--", and returns its exit code as a shell would. If the cluster stops by
 // itself, the program is told to stop too.
-func (c *liveCluster) runProgram(stopped chan error) (int, error) {
+func (c *liveCluster) runProgram(interrupted context.Context, stopped chan error) (int, error) {
 	program := exec.Command(c.options.program[0], c.options.program[1:]...)
 	program.Env = append(os.Environ(), c.instance.Environment()...)
 	program.Stdin, program.Stdout, program.Stderr = c.streams.In, c.streams.Out, c.notices.shared()
 
-	// The cluster outlives an interrupted program, which may want to release its locks.
+	// The cluster outlives an interrupted program and its children, which may want to release their locks.
 	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	signal.Notify(signals, stopSignals()...)
 	defer signal.Stop(signals)
+	if interrupted.Err() != nil {
+		return bad, errors.New("interrupted before the program had started")
+	}
 
 	const cannotRun = 126
 	if err := program.Start(); err != nil {
 		return cannotRun, err
 	}
+	tree := proctree.Of(program.Process)
 	exited := make(chan error, 1)
 	go func() { exited <- program.Wait() }()
 
@@ -33,17 +53,18 @@ func (c *liveCluster) runProgram(stopped chan error) (int, error) {
 			if _, hasCode := errors.AsType[*exec.ExitError](err); hasCode {
 				err = nil
 			}
+			if tree.Finish(childGrace) > 0 {
+				c.notices.add(fmt.Sprintf("Killed the program's children that were still running %v after it.", childGrace))
+			}
 			return exitCode(program.ProcessState), err
 		case s := <-signals:
-			if s != os.Interrupt || !isTerminal(c.streams.In) { // A terminal sends Ctrl+C to the program itself.
-				_ = program.Process.Signal(s)
+			if s != os.Interrupt || !isTerminal(c.streams.In) { // A terminal sends Ctrl+C to all of them itself.
+				tree.Signal(s)
 			}
 		case failure := <-watched:
 			stopped <- failure
 			watched = nil
-			if program.Process.Signal(syscall.SIGTERM) != nil {
-				_ = program.Process.Kill() // Windows has no other signal.
-			}
+			tree.Signal(syscall.SIGTERM)
 		}
 	}
 }

@@ -11,17 +11,9 @@ import (
 	"sync/atomic"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/live/control"
 	"github.com/etcdscope/etcdscope/internal/live/realtime"
 )
-
-const terminalHelp = `  crash leader          kill the leader's process       restart n1    start it again
-  pause n2              freeze a process                resume n2     let it go on
-  split n1 | n2,n3      partition the network           heal          undo all partitions
-  split c1 | n1,n2,n3   cut off the programs on c1
-  disk n1 stall         make fsync hang                 disk n1 ok    restore the disk
-  latency all 50ms      slow every message down         quit          stop the cluster
-Any other command of a script works too. To list them, run: etcdscope help`
 
 // readTerminal runs each line of standard input as a script. Lines from a pipe wait for each other.
 func (c *liveCluster) readTerminal(ctx context.Context, quit func()) {
@@ -35,12 +27,11 @@ func (c *liveCluster) readTerminal(ctx context.Context, quit func()) {
 	lines.Buffer(nil, script.ScriptBytesMax)
 	for lines.Scan() {
 		line := strings.TrimSpace(lines.Text())
-		switch line {
-		case "quit", "exit":
+		if line == "quit" || line == "exit" {
 			quit()
 			return
-		case "help":
-			c.notices.add(terminalHelp)
+		}
+		if c.answerHelp(line) {
 			continue
 		}
 
@@ -56,8 +47,20 @@ func (c *liveCluster) readTerminal(ctx context.Context, quit func()) {
 	}
 }
 
+// answerHelp reports whether the line has asked for help.
+func (c *liveCluster) answerHelp(line string) bool {
+	answer, isHelp, err := control.Help(line)
+	if err != nil {
+		answer = err.Error() + "\n"
+	} else if line == "help" {
+		answer += "To stop the cluster, type quit.\n"
+	}
+	_, _ = io.WriteString(c.notices, answer)
+	return isHelp
+}
+
 func (c *liveCluster) startLine(line string) (job *realtime.Job, err error) {
-	list, err := shell.Script(line)
+	list, err := realtime.Parse(line)
 	if err == nil {
 		job, err = c.instance.Cluster.Start(list, realtime.WithOutput)
 	}

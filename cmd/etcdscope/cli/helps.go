@@ -25,7 +25,10 @@ var helps = map[string]helptext.Command{
 		Operands: "[SETTING=VALUE...] [-- COMMAND]",
 		About: "Runs a simulated cluster in real time, with a port for each member. With a COMMAND, it runs that " +
 			"against the cluster and returns its exit code.",
-		Examples: []string{"etcdscope cluster --open members=5", "etcdscope cluster --script faults.etcd -- go test"},
+		Note: "A script starts at once, so its faults can be over before go test has even compiled. To make it wait " +
+			"for the program's first request, begin it with:\n" + waitForProgram,
+		Examples: []string{"etcdscope cluster --open members=5",
+			"etcdscope cluster --script faults.etcd -- go test -count=1"},
 	},
 	"backup": {
 		Operands: "FILE",

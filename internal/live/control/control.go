@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/live/realtime"
 )
 
@@ -91,6 +90,9 @@ func (h *Handler) run(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "A script can have at most 1 MiB.", http.StatusRequestEntityTooLarge)
 		return
 	}
+	if answerHelp(w, string(body)) {
+		return
+	}
 	job, err := h.start(string(body), r.URL.Query().Get("output") != "false")
 	if mistakes, is := errors.AsType[script.Errors](err); is && !strings.Contains(strings.TrimSpace(string(body)), "\n") {
 		err = errors.New(mistakes[0].Sentence())
@@ -112,12 +114,19 @@ func (h *Handler) run(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (h *Handler) start(body string, output realtime.Output) (*realtime.Job, error) {
-	text, err := script.Decode(body)
+// answerHelp reports whether the body has asked for help.
+func answerHelp(w http.ResponseWriter, body string) bool {
+	answer, isHelp, err := Help(body)
 	if err != nil {
-		return nil, err
+		http.Error(w, err.Error(), http.StatusBadRequest)
+	} else if isHelp {
+		_, _ = io.WriteString(w, answer)
 	}
-	list, err := shell.Script(text)
+	return isHelp
+}
+
+func (h *Handler) start(body string, output realtime.Output) (*realtime.Job, error) {
+	list, err := realtime.Parse(body)
 	if err != nil {
 		return nil, err
 	}

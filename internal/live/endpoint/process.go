@@ -83,7 +83,7 @@ func (p *process) stop() {
 const acceptRetry = 50 * time.Millisecond
 
 func (p *process) accept() {
-	for p.in.wait(p.stopped) {
+	for {
 		select {
 		case p.slots <- struct{}{}:
 		case <-p.stopped:
@@ -98,7 +98,13 @@ func (p *process) accept() {
 			<-p.slots
 			time.Sleep(acceptRetry)
 		default:
+			p.server.cluster.Connected()
 			go p.dispatch(raw)
+		}
+
+		// This wait comes last, so that even a port that is silent from the start notices its first program.
+		if !p.in.wait(p.stopped) {
+			return
 		}
 	}
 }

@@ -4,7 +4,7 @@
 // sleeps until the world's next event. Whatever comes from outside becomes a timed command, so although no two runs are
 // the same, each can be replayed exactly.
 //
-// Reading order: cluster.go, calls.go, stream.go, links.go, job.go, log.go.
+// Reading order: cluster.go, calls.go, stream.go, links.go, job.go, repair.go, exposure.go, log.go.
 package realtime
 
 import (
@@ -40,6 +40,8 @@ type Cluster struct {
 	stopped chan struct{}
 	ids     atomic.Uint64 // of calls and streams
 
+	hasConnection atomic.Bool
+
 	// The rest belongs to the goroutine of Run.
 	world   *world.World
 	log     *Log
@@ -52,6 +54,9 @@ type Cluster struct {
 	printed int // how much of the console's output has been handed to jobs
 	marks   int // how many of the timeline's marks have been reported
 	links   links
+
+	leaving  sim.Set // members that were shutting down during a repair
+	exposure Exposure
 }
 
 // inboxSize lets a burst of requests queue up while the world is busy.
@@ -213,6 +218,7 @@ func (c *Cluster) reportMarks() {
 	for ; c.marks < marks.Len(); c.marks++ {
 		m := marks.Ref(c.marks)
 		c.notify(m.At, m.Text)
+		c.exposure.noteMark(m.Kind)
 	}
 }
 
@@ -231,9 +237,14 @@ func (c *Cluster) post(task func()) {
 
 // Inspect calls a function that looks at the world, and waits for it. The function must not keep or change the world.
 func (c *Cluster) Inspect(look func(*world.World)) error {
+	return c.await(func() { look(c.world) })
+}
+
+// await posts a task and waits for it. It returns ErrStopped if the task has not run.
+func (c *Cluster) await(task func()) error {
 	done := make(chan struct{})
 	c.post(func() {
-		look(c.world)
+		task()
 		close(done)
 	})
 	select {

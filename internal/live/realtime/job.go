@@ -103,7 +103,8 @@ func (c *Cluster) Start(list []script.Statement, output Output) (*Job, error) {
 }
 
 // Wait writes what the script's commands print until it has ended, and returns its failure. If ctx ends first, the
-// rest of the script is abandoned. If the cluster stops first, a condition that was awaited has failed.
+// rest of the script is abandoned. If the cluster stops first, a condition that was awaited or never reached has
+// failed.
 func (j *Job) Wait(ctx context.Context, out io.Writer) error {
 	for {
 		select {
@@ -142,6 +143,13 @@ func (j *Job) interrupted(out io.Writer) error {
 	case script.RunUntil, script.Expect:
 		return &Failure{executor.Check{Pos: s.Where(), Text: s.String(), Seen: "it was still waiting at the end"}}
 	}
+	for _, s := range j.rest {
+		switch s.(type) {
+		case script.RunUntil, script.Expect, script.ExpectError:
+			unreached := executor.Check{Pos: s.Where(), Text: s.String(), Seen: "the cluster stopped before this line ran"}
+			return errors.Join(&Failure{unreached}, ErrStopped)
+		}
+	}
 	return ErrStopped
 }
 
@@ -168,6 +176,8 @@ var errTwoAPIServers = errors.New("a real API server uses this cluster, and the 
 
 func (p paced) Do(c script.Command) error {
 	switch c.(type) {
+	case repairAll:
+		return p.job.cluster.repair()
 	case script.ServerAdd, script.ControlPlaneStart:
 		if p.World().HasRealAPIServer() {
 			return errTwoAPIServers
@@ -227,6 +237,7 @@ type Failure struct{ executor.Check }
 func (f *Failure) Error() string { return f.Text + ": " + f.Seen }
 
 func (c *Cluster) continueJobs() {
+	c.restartLeavers()
 	for _, j := range c.jobs {
 		j.proceed()
 	}

@@ -30,7 +30,7 @@ func TestTheManualsExample(t *testing.T) {
 	source := manualBlock("package main")
 	faulty, fixed := compile(t, source), compile(t, strings.Replace(source, removed, added, 1))
 	script := filepath.Join(t.TempDir(), "faults.etcd")
-	check(t, os.WriteFile(script, []byte(manualBlock("run until")), 0o600))
+	check(t, os.WriteFile(script, []byte(manualBlock("run until c2")), 0o600))
 	_, complaint, _ := strings.Cut(manualBlock("$ etcdscope cluster --script"), "\n")
 
 	for name, c := range map[string]struct {
