@@ -52,11 +52,11 @@ func TestRestoreRecipeOnKubeadmNodes(t *testing.T) {
 // etcdctl asks for the recipe's passwords, and the API servers have to keep working.
 func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
 	answers := map[string]string{"create-root": "tulip tulip", "create-user": "fern fern",
-		"enable-authentication": "tulip", "check-logins": "tulip fern"}
+		"enable-authentication": "tulip", "check-logins": "fern"}
 	for _, skipped := range []string{"", "kubernetes-users"} {
 		text := "config hosts=kubeadm version=3.7\nrun 8s\n" + script.Shell{Text: runbook.Join("connect").Text}.String()
 		for _, step := range runbook.EnableAuthentication.Steps {
-			if slices.Contains([]string{"", skipped, "check-api-server", "disable-authentication"}, step.Block) {
+			if slices.Contains([]string{"", skipped, "check-api-server"}, step.Block) {
 				continue
 			}
 			text += "\n" + script.Shell{Text: runbook.Join(step.Block).Text}.String()
@@ -66,9 +66,13 @@ func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
 		}
 		w := runScript(t, text)
 
+		// The recipe was followed on one node, and each has a certificate with its own name.
+		typed(t, w, "ssh n2")
+		typed(t, w, runbook.Join("connect").Text)
 		if got := typed(t, w, "etcdctl get /config/image"); !strings.Contains(got, "permission denied") {
 			t.Errorf("a certificate without a user gets:\n%s", got)
 		}
+		typed(t, w, "exit")
 		got := typed(t, w, runbook.Join("check-api-server").Text)
 		if strings.Contains(got, "namespace/default") != (skipped == "") {
 			t.Errorf("without the step %q, kubectl prints:\n%s", skipped, got)

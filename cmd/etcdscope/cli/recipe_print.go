@@ -78,4 +78,8 @@ func (w *commandWriter) recipe(r *runbook.Recipe, cautions []string) {
 	for i, s := range r.Steps {
 		w.step(fmt.Sprintf("     %d. ", i+1), s)
 	}
+	if r.Undo != nil {
+		w.heading(runbook.UndoTitle + ":")
+		w.step("     ", *r.Undo)
+	}
 }

@@ -84,15 +84,17 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 				"key. Also check that `apiServer.extraArgs` in the restored `kubeadm-config` ConfigMap has " +
 				"`encryption-provider-config`, or the next upgrade will drop the flag.")},
 		{Host: everyHost, Block: "list-old-data",
-			Say: msg.Mark("List the old data. If you need to undo the restore, choose the directory with the " +
-				"highest revision below this restore's `REVISION`, and start over from step 1 with a copy of its " +
-				"`snap/db` as the backup. That loses the writes since the restore. Don't just move the " +
-				"directories back, because the revision would go backward.")},
+			Say: msg.Mark("List the old data that each host has kept.")},
 		{Host: everyHost, Block: "delete-old-data",
 			Say: msg.Mark("Days later, once your applications work and you have a new backup, delete each old " +
 				"directory. It may be the only copy of the writes that the restore discarded. Keep the empty " +
 				"`/var/lib/etcd-used-…` directories, which stop a revision from being used twice.")},
-	}}
+	},
+	Undo: &Step{Host: oneHost, Block: "undo-restore",
+		Say: msg.Mark("Among the old data of all hosts, choose the directory with the highest revision below this " +
+			"restore's `REVISION`. On its host, this turns it into a backup, `/root/undo.db`. Start over from " +
+			"step 1 with that file, which loses the writes since the restore. Don't just move the directories " +
+			"back, because the revision would go backward.")}}
 
 // RecoverObject copies one key from a backup into a running cluster.
 var RecoverObject = Recipe{ID: "recover-object", Title: msg.Mark("Recover one deleted object"),
@@ -111,10 +113,10 @@ var RecoverObject = Recipe{ID: "recover-object", Title: msg.Mark("Recover one de
 			plainSay: msg.Mark("Copy a backup from before the deletion to a member's host, and set these.")},
 		{Host: sameHost, Block: "read-object",
 			Say: msg.Mark("Read the key from the backup into `recovered.json`. This runs a temporary etcd that is " +
-				"not on the network, so it needs the `etcd` program from your release, and disk space for a copy " +
-				"of the backup. If the key isn't there, it lists those with a similar name. A copy of " +
-				"`member/snap/db` has no checksum and can lack the latest writes. To use one, add " +
-				"`--skip-hash-check` after `etcdutl snapshot restore`.")},
+				"not on the network, so it needs the `etcd` program from your release, openssl, and disk space for " +
+				"a copy of the backup. It needs no password, even if authentication was on. If the key isn't " +
+				"there, it lists those with a similar name. A copy of `member/snap/db` has no checksum and can " +
+				"lack the latest writes. To use one, add `--skip-hash-check` after `etcdutl snapshot restore`.")},
 		{Host: sameHost, Block: "check-object", kubernetesOnly: true,
 			Say: msg.Mark("For a Kubernetes object, compare the name of its encryption key with that of another " +
 				"object of its kind, because one object that the API server can't decrypt breaks every list that " +

@@ -12,6 +12,7 @@ import (
 func variant(usual *Recipe, steps ...Step) *Recipe {
 	r := *usual
 	r.Steps = steps
+	r.Undo = nil // It refers to the usual steps.
 	if usual == &Replace {
 		r.When = msg.Mark("Use this when one member's data or machine is lost or damaged, and the others still have a " +
 			"quorum.")

@@ -78,7 +78,7 @@ var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a s
 			Say: msg.Mark("Check that the survivor's data is readable. If several members survive, go on with " +
 				"the one that has the highest `REVISION`. If your newest backup has a higher one, restore that " +
 				"instead. If there are no `.wal` files, this recipe won't work, so restore from a copy of " +
-				"`snap/db`.")},
+				"`snap/db`, with `--skip-hash-check`.")},
 		{Host: survivorHost, Block: "copy-data",
 			Say: msg.Mark("On the survivor, copy the data.")},
 		{Host: survivorHost, Block: "start-etcd",
@@ -124,8 +124,7 @@ var AddMember = Recipe{ID: "add-member", Title: msg.Mark("Add a member"),
 				"update`, and restart it with a matching `--listen-peer-urls` and, with TLS, a peer certificate " +
 				"that lists the new address. Then set these to the new member's name and peer URL.")},
 		{Host: healthyHost, Block: "add-learner",
-			Say: msg.Mark("In the same shell, save a backup and add the member as a learner. If you got the URL " +
-				"wrong, undo this with `etcdctl member remove`.")},
+			Say: msg.Mark("In the same shell, save a backup and add the member as a learner.")},
 		{Host: newHost, Block: "start-etcd",
 			Say: msg.Mark("On the new host, set `--initial-cluster` to the `ETCD_INITIAL_CLUSTER` that step 3 " +
 				"printed, and `--initial-cluster-state` to `existing`. Then start etcd.")},
@@ -138,15 +137,18 @@ var AddMember = Recipe{ID: "add-member", Title: msg.Mark("Add a member"),
 			"an API server go in `--etcd-servers`."),
 			plainSay: msg.Mark("Repeat these steps until the number of members is odd. Don't stop at two, because " +
 				"losing either one then stops the cluster. Finally, give your clients the new addresses.")},
-	}}
+	},
+	Undo: &Step{
+		Say: msg.Mark("If you got the URL wrong, find the learner's ID in `etcdctl member list`, and pass it to " +
+			"`etcdctl member remove`. Then stop etcd on the new host, and start over from step 1.")}}
 
 // ChangeAddress moves a member, with its data, to another address.
 var ChangeAddress = Recipe{ID: "change-address", Title: msg.Mark("Change a member's address"),
 	When: msg.Mark("Use this when a member keeps its data, but gets a new IP address, host name or peer port. The " +
 		"cluster needs a quorum, so move one member at a time. If the quorum is already lost, give the members " +
 		"their old addresses back first. If you can't, take a fresh snapshot of the member with the highest " +
-		"revision, and restore it with the new URLs. If that member doesn't answer, stop it and use a copy of its " +
-		"`member/snap/db`."),
+		"revision, and restore it with the new URLs. If that member doesn't answer, stop it and restore a copy of " +
+		"its `member/snap/db`, with `--skip-hash-check`."),
 	Steps: []Step{
 		{Host: movingHost, Block: "certificate-values",
 			Say: msg.Mark("Without TLS, or if only the port changes, skip to step 3. Otherwise, set `PKI` to the " +

@@ -35,7 +35,8 @@ func (r *Recipe) WithoutKubernetes() *Recipe {
 		return nil
 	}
 
-	plain := &Recipe{ID: r.ID, Title: r.Title, When: cmp.Or(r.plainWhen, r.When), Destructive: r.Destructive}
+	plain := &Recipe{ID: r.ID, Title: r.Title, When: cmp.Or(r.plainWhen, r.When), Undo: r.Undo,
+		Destructive: r.Destructive}
 	for _, step := range r.Steps {
 		if step.kubernetesOnly {
 			continue

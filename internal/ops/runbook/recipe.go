@@ -9,6 +9,9 @@ type Recipe struct {
 	When  string // what it is for, and what it needs
 	Steps []Step
 
+	// Undo takes the recipe back, or is nil. It is never shown as a step, because people paste all of those.
+	Undo *Step
+
 	// Destructive is set if the recipe can lose current data or members. Discarding history does not count.
 	Destructive bool
 
@@ -36,6 +39,9 @@ const Page, Setup = "recipes.html", "setup"
 
 // SetupFirst is the text of a link to that section.
 var SetupFirst = msg.Mark("Set up etcdctl first.")
+
+// UndoTitle is the heading of a recipe's Undo.
+var UndoTitle = msg.Mark("Only if you need to undo this recipe")
 
 // Untested introduces the links to the documentation that a block follows.
 var Untested = msg.Mark("Not run by our tests, but written from the documentation of:")

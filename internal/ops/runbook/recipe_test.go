@@ -21,7 +21,7 @@ func TestEveryBlockHasAHost(t *testing.T) {
 }
 
 func TestWithoutKubernetes(t *testing.T) {
-	kubernetes := regexp.MustCompile(`(?i:kube|control plane|API server|\bpods?\b|crictl|/registry|\bnode)|Secret`)
+	kubernetes := regexp.MustCompile(`(?i:kube|control plane|API server|\bpods?\b|crictl|/registry|[^-]\bnode)|Secret`)
 	reference := regexp.MustCompile(`steps? (?:\d+ to )?(\d+)`)
 	for _, r := range Recipes {
 		plain := r.WithoutKubernetes()
@@ -33,7 +33,11 @@ func TestWithoutKubernetes(t *testing.T) {
 		}
 
 		text := plain.When
-		for _, step := range plain.Steps {
+		steps := plain.Steps
+		if plain.Undo != nil {
+			steps = append(steps, *plain.Undo)
+		}
+		for _, step := range steps {
 			text += "\n" + step.Host + "\n" + step.Say
 			if step.Block != "" {
 				text += "\n" + Join(step.Block).Text
@@ -68,6 +72,41 @@ func TestDestructive(t *testing.T) {
 		for name, r := range versions(usual) {
 			if r.Destructive != want || want && !r.WithoutKubernetes().Destructive {
 				t.Errorf("%s of %s: want Destructive to be %v", r.ID, name, want)
+			}
+		}
+	}
+}
+
+func TestNoStepIsAnUndo(t *testing.T) {
+	undoes := regexp.MustCompile(`(?i)\bundo|\brevert|\broll back|auth disable`)
+	for _, usual := range Recipes {
+		for name, r := range versions(usual) {
+			for i, step := range r.Steps {
+				text := step.Say
+				if step.Block != "" {
+					text += Join(step.Block).Text
+				}
+				if word := undoes.FindString(text); word != "" {
+					t.Errorf("step %d of %s for %s says %q. Move that to Undo", i+1, r.ID, name, word)
+				}
+			}
+		}
+	}
+}
+
+// A member's own file has no checksum, so restoring it fails with "snapshot missing hash".
+func TestAdviceToRestoreAMembersFileNamesTheFlag(t *testing.T) {
+	for _, r := range Recipes {
+		texts := []string{r.When}
+		for _, step := range r.Steps {
+			texts = append(texts, step.Say)
+		}
+		if r.Undo != nil {
+			texts = append(texts, r.Undo.Say)
+		}
+		for _, text := range texts {
+			if strings.Contains(text, "snap/db") && !strings.Contains(text, "--skip-hash-check") {
+				t.Errorf("%s says: %s", r.ID, text)
 			}
 		}
 	}

@@ -54,21 +54,27 @@ func (w *referenceWriter) recipe(r *runbook.Recipe) {
 	}
 
 	for i, step := range r.Steps {
-		heading := fmt.Sprintf(w.Step, i+1)
-		if step.Host != "" {
-			heading += " *" + w.translate(step.Host) + "*"
-		}
-		w.paragraph("## %s {#step-%d}", heading, i+1)
-		w.paragraph("%s", w.translate(step.Say))
-		if step.See != nil {
-			w.paragraph(w.SeeRecipe, w.recipeLink("", step.See), "")
-		}
-		if step.Block != "" {
-			w.commands(step.Block)
-		}
-		if sample := output.Of(step.Block); sample != "" {
-			w.paragraph("```text %s\n%s```", outputOption, sample)
-		}
+		w.step(fmt.Sprintf(w.Step, i+1), fmt.Sprint("step-", i+1), step)
+	}
+	if r.Undo != nil {
+		w.step(w.translate(runbook.UndoTitle), "undo", *r.Undo)
+	}
+}
+
+func (w *referenceWriter) step(heading, anchor string, step runbook.Step) {
+	if step.Host != "" {
+		heading += " *" + w.translate(step.Host) + "*"
+	}
+	w.paragraph("## %s {#%s}", heading, anchor)
+	w.paragraph("%s", w.translate(step.Say))
+	if step.See != nil {
+		w.paragraph(w.SeeRecipe, w.recipeLink("", step.See), "")
+	}
+	if step.Block != "" {
+		w.commands(step.Block)
+	}
+	if sample := output.Of(step.Block); sample != "" {
+		w.paragraph("```text %s\n%s```", outputOption, sample)
 	}
 }
 

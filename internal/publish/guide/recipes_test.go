@@ -30,6 +30,9 @@ func TestEachRecipeHasAPage(t *testing.T) {
 			page := path.Join(l.dir(), r.URL())
 			expect(list.Path, `<a href="`+r.URL()+`" id="`+r.ID+`"`)
 			expect(page, `href="../recipes.html#setup"`)
+			if r.Undo != nil {
+				expect(page, `id="undo"`)
+			}
 			for _, step := range r.Steps {
 				expect(page, list.edition.translate(step.Host))
 				expect(page, output.Of(step.Block))

@@ -70,6 +70,9 @@ func newRehearsal(r *runbook.Recipe) *rehearsal {
 			h.steps = append(h.steps, whole.Steps[i])
 		}
 	}
+	if r.Undo != nil && r.Undo.Block != "" { // As the page's last button, it would run all steps and take them back.
+		h.steps = append(h.steps, runbook.RehearsedStep{Skip: true})
+	}
 	return h
 }
 

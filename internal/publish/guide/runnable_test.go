@@ -51,7 +51,7 @@ func TestRecipesCanBeRehearsed(t *testing.T) {
 		"force-new-cluster":     {"127.0.0.1:2379 is healthy"},
 		"restore":               {"10.0.0.13:2379 is healthy", "Deleted /var/lib/etcd-old-"},
 		"add-member":            {"promoted in cluster", "10.0.0.13:2379 is healthy"},
-		"enable-authentication": {"Authentication Enabled", "namespace/default", "Authentication Disabled"},
+		"enable-authentication": {"Authentication is on", "granted to user cp-3", "namespace/default"},
 	}
 	g := realGuide(t)
 	for _, r := range runbook.Recipes {
@@ -65,6 +65,9 @@ func TestRecipesCanBeRehearsed(t *testing.T) {
 				return
 			}
 			printed := follow(t, p)
+			if strings.Contains(printed, "Authentication Disabled") {
+				t.Error("the rehearsal runs the undo")
+			}
 			for _, want := range outcomes[r.ID] {
 				if !strings.Contains(printed, want) {
 					t.Errorf("the output has no %q:\n%s", want, printed)

@@ -2,58 +2,83 @@
 
 package runbook
 
-import "github.com/etcdscope/etcdscope/internal/ops/runbook"
+import (
+	"fmt"
+	"strings"
+	"testing"
 
-const kubeadmClientCertificates = `cd /etc/kubernetes/pki
-issue() {
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "$2" -keyout $1.key -out $1.crt \
-    -CA etcd/ca.crt -CAkey etcd/ca.key
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+)
+
+// issueCertificate returns a command that has etcd's CA sign a new key. The files' names begin with a path.
+func issueCertificate(path, subject string) string {
+	return fmt.Sprintf("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj %s "+
+		"-keyout %[2]s.key -out %[2]s.crt -CA %[3]sca.crt -CAkey %[3]sca.key", subject, path, pki)
 }
-issue apiserver-etcd-client /O=system:masters/CN=kube-apiserver-etcd-client
-issue etcd/healthcheck-client /CN=kube-etcd-healthcheck-client/O=system:masters`
+
+// nameCertificates gives each host's server certificate the host's name, as kubeadm does.
+func (o *operator) nameCertificates() {
+	for _, h := range hosts {
+		o.expect(h, issueCertificate(pki+"server", "/CN="+h.name())+
+			" -addext basicConstraints=CA:FALSE -addext subjectAltName=IP:127.0.0.1,IP:"+h.address(), true, "")
+	}
+}
 
 // authenticationScenario starts without users, except the second time, when authentication is already on.
 func authenticationScenario(o *operator) {
+	const apiServer = "/etc/kubernetes/pki/apiserver-etcd-client"
 	if o.round == firstTime {
-		o.expect(cp1, kubeadmClientCertificates, true, "")
-		o.forKubernetes().startAPIServer("--etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt",
-			"--etcd-keyfile=/etc/kubernetes/pki/apiserver-etcd-client.key")
+		o.nameCertificates()
+		o.expect(cp1, issueCertificate(apiServer, "/O=system:masters/CN=kube-apiserver-etcd-client"), true, "")
+		o.expect(cp1, issueCertificate(pki+"healthcheck-client", "/CN=kube-etcd-healthcheck-client/O=system:masters"),
+			true, "")
+		o.forKubernetes().startAPIServer("--etcd-certfile="+apiServer+".crt", "--etcd-keyfile="+apiServer+".key")
 	}
 
 	o.follow(&runbook.EnableAuthentication, func(p *progress) {
-		p.paste("backup", "Snapshot saved", cp1)
-		p.typing("create-root", "granted to user root", "tulip", "tulip")
-		p.paste("user-values", "", cp1)
-		p.typing("create-user", "granted to user shop", "fern", "fern")
+		p.createUsers()
+		p.paste("backup-user", "granted to user cp-", hosts...)
 		p.paste("kubernetes-users", "granted to user kube-apiserver-etcd-client\n(?s).*healthcheck-client\n", cp1)
-		p.byHand("", nothing)
-		p.typing("enable-authentication", "Authentication Enabled", "tulip")
-		p.typing("check-logins", "prefix /config/(?s).*/config/image", "tulip", "fern")
+		p.switchOn()
 		p.paste("check-api-server", "namespace/default", cp1)
-		o.expectAccessIsLimited()
-		p.typing("disable-authentication", "Authentication Disabled", "tulip")
+		p.paste("backup", "Snapshot saved", hosts...)
 	})
-	o.expect(cp1, "etcdctl put /billing/plan free", true, "OK")
+	o.expectAccessIsLimited()
+	o.expect(cp1, "kubectl create configmap "+string(o.round), true, "created")
 
-	switch o.round {
-	case firstTime:
-		o.expect(cp1, "etcdctl auth enable", true, "Enabled")
-		o.login = "export ETCDCTL_USER=root:tulip\n"
-	case secondTime:
+	if o.round == secondTime {
 		o.recoverFromLostPassword()
 		o.expect(cp1, `for kind in user role; do etcdctl $kind list | xargs -n1 etcdctl $kind delete; done`, true, "")
 	}
 }
 
+func (p *progress) createUsers() {
+	p.Helper()
+	p.paste("backup", "Snapshot saved", cp1)
+	p.typing("create-root", "granted to user root", "tulip", "tulip")
+	p.paste("user-values", "", cp1)
+	p.typing("create-user", "granted to user shop(?s).*prefix /config/", "fern", "fern")
+}
+
+func (p *progress) switchOn() {
+	p.Helper()
+	p.byHand("", nothing)
+	if p.round != firstTime { // That round compares what the block prints when it does turn authentication on.
+		p.expect(cp1, answering("moss")+runbook.Join("enable-authentication").Text, false, "authentication failed")
+	}
+	p.typing("enable-authentication", "Roles: root", "tulip")
+	p.expect(cp1, answering("moss")+runbook.Join("check-logins").Text, false, "authentication failed")
+	p.typing("check-logins", "/config/image", "fern")
+}
+
+// answering returns a line after which a shell's prompts get some answers.
+func answering(answers ...string) string { return "exec <<<'" + strings.Join(answers, "\n") + "\n'\n" }
+
 // typing pastes the next block on cp-1, and answers its prompts.
 func (p *progress) typing(name, pattern string, answers ...string) {
 	p.Helper()
 	before := p.variables[cp1]
-	input := ""
-	for _, answer := range answers {
-		input += answer + "\n"
-	}
-	p.variables[cp1] += "exec <<<'" + input + "'\n"
+	p.variables[cp1] += answering(answers...)
 	p.paste(name, pattern, cp1)
 	p.variables[cp1] = before
 }
@@ -62,19 +87,74 @@ func (o *operator) expectAccessIsLimited() {
 	o.Helper()
 	o.expect(cp1, "ETCDCTL_USER=shop:fern etcdctl put /config/replicas 3", true, "OK")
 	o.expect(cp1, "ETCDCTL_USER=shop:fern etcdctl put /billing/plan paid", false, "permission denied")
-	o.expect(cp1, "unset ETCDCTL_USER; etcdctl get /config/image", false, "permission denied")
-	o.expect(cp1, "kubectl create configmap "+string(o.round), true, "created")
+	o.expect(cp1, withCertificate("stranger")+"etcdctl get /config/image", false, "permission denied")
+}
+
+// withCertificate returns lines after which etcdctl has only a new certificate with a common name.
+func withCertificate(name string) string {
+	return issueCertificate("client", "/CN="+name) + " 2>/dev/null\n" +
+		"unset ETCDCTL_USER; ETCDCTL_CERT=client.crt ETCDCTL_KEY=client.key\n"
 }
 
 // recoverFromLostPassword also shows that the API server is locked out without its role.
 func (o *operator) recoverFromLostPassword() {
 	o.Helper()
-	o.login = ""
-	o.expect(cp1, "etcdctl user revoke-role kube-apiserver-etcd-client root && etcdctl auth enable", true, "Enabled")
+	o.expect(cp1, "etcdctl user revoke-role kube-apiserver-etcd-client root", true, "revoked")
 	o.expect(cp1, "kubectl create configmap denied", false, "permission denied")
-	o.expect(cp1, "etcdctl auth disable", false, "")
-
-	o.useRootCertificate()
+	o.expect(cp1, withCertificate("stranger")+"etcdctl auth disable", false, "")
 	o.expect(cp1, "etcdctl auth disable", true, "Disabled")
-	o.login = ""
+}
+
+func TestAuthenticationWithCertificates(t *testing.T) {
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c)
+		o.nameCertificates()
+		o.follow(runbook.EnableAuthentication.WithoutKubernetes(), func(p *progress) {
+			p.createUsers()
+			p.createCertificateUser()
+			p.paste("backup-user", "granted to user cp-", hosts...)
+			p.switchOn()
+			p.paste("backup", "Snapshot saved", hosts...)
+		})
+		o.expectAccessIsLimited()
+		o.expect(cp1, withCertificate("system:orders")+"etcdctl put /orders/1 new", true, "OK")
+		o.expect(cp1, withCertificate("system:orders")+"etcdctl get /config/image", false, "permission denied")
+		o.expect(cp1, ordersValues+runbook.Join("check-logins").Text, true, "has no password")
+
+		o.undo("disable-authentication", &runbook.EnableAuthentication, cp1, answering("tulip"), "Disabled")
+		o.expect(cp1, withCertificate("stranger")+"etcdctl put /billing/plan free", true, "OK")
+	})
+}
+
+// ordersValues are those of an application with a certificate. Nothing is typed at any prompt.
+const ordersValues = "APP_USER=system:orders APP_PREFIX=/orders/ APP_LOGIN=certificate; exec </dev/null\n"
+
+func (o *operator) createCertificateUser() {
+	o.Helper()
+	create := runbook.Join("create-user").Text
+	o.expect(cp1, ordersValues+"APP_LOGIN=password\n"+create, false, "colon")
+	o.expect(cp1, ordersValues+"APP_LOGIN=cert\n"+create, false, "Set APP_LOGIN")
+	o.expect(cp1, ordersValues+create, true, "granted to user system:orders")
+	o.expect(cp1, "etcdctl user list", true, "^root\nshop\nsystem:orders\n$")
+	o.expect(cp1, withCertificate("system:orders")+runbook.Join("backup-user").Text, false, "application's user")
+}
+
+// With TLS for the server alone, only a password identifies a client.
+func TestAuthenticationWithPasswords(t *testing.T) {
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c, "--client-cert-auth=false", "--trusted-ca-file=")
+		o.follow(runbook.EnableAuthentication.WithoutKubernetes(), func(p *progress) {
+			p.createUsers()
+			o.login = "unset ETCDCTL_CERT ETCDCTL_KEY\n"
+			p.paste("backup-user", "need a password", hosts...)
+
+			// A job that is given the password now has to keep working until the switch.
+			job := "export ETCDCTL_USER=root:tulip\n"
+			o.expect(cp1, job+runbook.Join("backup").Text, true, "Snapshot saved")
+			p.switchOn()
+			o.expect(cp1, runbook.Join("backup").Text, false, "user name is empty")
+			o.login += job
+			p.paste("backup", "Snapshot saved", hosts...)
+		})
+	})
 }

@@ -32,7 +32,7 @@ func TestEveryBlockIsRunOrMarked(t *testing.T) {
 		source = append(source, content...)
 	}
 	for _, name := range runbook.Names() {
-		call := regexp.MustCompile(`\.(paste\(|typing\(|check\(cp\d, |watch\(|run\(h, runbook.Join\()"` + name + `"`)
+		call := regexp.MustCompile(`\.(paste\(|typing\(|undo\(|check\(cp\d, |watch\(|run\(h, runbook.Join\()"` + name + `"`)
 		if run, marked := call.Match(source), runbook.Join(name).Follows != nil; run == marked {
 			t.Errorf("the block %s is run: %v, and marked as untested: %v", name, run, marked)
 		}

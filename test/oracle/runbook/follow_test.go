@@ -22,6 +22,32 @@ func (o *operator) follow(r *runbook.Recipe, steps func(*progress)) {
 		o.Fatalf("the test leaves out the step: %s", p.left[0].Say)
 	}
 	o.followed = append(o.followed, r.ID)
+	if o.real() != nil && r != &runbook.Backup {
+		o.expectBackupsWork()
+	}
+}
+
+// expectBackupsWork does what a scheduled job would on each host where etcd runs, and checks that its file restores.
+// The job has none of the recipe's variables.
+func (o *operator) expectBackupsWork() {
+	o.Helper()
+	job := "set -e\n" + runbook.Join("connect").Text + "\n" + o.login +
+		`directory=$(mktemp -d -p /var/lib); trap 'rm -r "$directory"' EXIT; cd "$directory"` + "\n" +
+		runbook.Join("backup").Text + "\nBACKUP=$(ls)\n" + runbook.Join("check-backup").Text
+	for h := range o.real().running {
+		if out, ok := o.run(h, job); !ok || !strings.Contains(out, "The backup restores") {
+			o.Fatalf("after %v, the backup on %s fails:\n%s", o.followed, h.name(), out)
+		}
+	}
+}
+
+// undo pastes a recipe's undo after some lines that set it up.
+func (o *operator) undo(name string, r *runbook.Recipe, h host, before, pattern string) {
+	o.Helper()
+	if r.Undo.Block != name {
+		o.Fatalf("the undo of %s is not %s", r.ID, name)
+	}
+	o.expectSample(name, o.expect(h, before+"\n"+runbook.Join(name).Text, true, pattern))
 }
 
 func (p *progress) next(name string) {

@@ -46,7 +46,8 @@ func inlineCommands(t *testing.T) []string {
 	found := map[string]bool{}
 	for _, pattern := range []string{"guide/*/*.md", "guide/*/errors/*.md", "lessons/*/*.txt",
 		"internal/ops/diagnose/causes.go", "internal/ops/diagnose/advice.go", "internal/ops/runbook/backups.go",
-		"internal/ops/runbook/space.go", "internal/ops/runbook/members.go", "internal/ops/runbook/maintenance.go"} {
+		"internal/ops/runbook/space.go", "internal/ops/runbook/members.go", "internal/ops/runbook/maintenance.go",
+		"internal/ops/runbook/authentication.go"} {
 		files, _ := filepath.Glob(inRepository(pattern))
 		if len(files) == 0 {
 			t.Fatalf("there is no file %s", pattern)

@@ -11,7 +11,7 @@ import (
 
 func recoverObjectScenario(o *operator) {
 	o.recoverPlainKey()
-	if o.round == authenticated { // The API server cannot log in.
+	if o.round == authenticated || o.round == certified { // The API server has not been started with a user.
 		return
 	}
 	if o.round == firstTime {
@@ -48,6 +48,19 @@ func (o *operator) recoverPlainKey() {
 	})
 	o.expectOneCluster("v1", hosts...)
 	o.expect(cp1, "pgrep -cx etcd -r R,S,D; ls | grep etcd-recovery; stat -c %a recovered.json", true, "^1\n600\n$")
+}
+
+func TestRecoverFromABackupWithAForgottenPassword(t *testing.T) {
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c)
+		o.enableAuthentication()
+		o.backUp()
+		o.expect(cp1, "etcdctl del /config/image && echo moss | etcdctl user passwd root --interactive=false", true, "")
+		o.login = "export ETCDCTL_USER=root:moss\n"
+
+		o.expect(cp1, "set -e\n"+runbook.Join("plain/object-values", "read-object", "put-object").Text, true, "Found")
+		o.expectOneCluster("v1", hosts...)
+	})
 }
 
 func TestRecoverUnusualKeys(t *testing.T) {

@@ -232,11 +232,12 @@ func survivorScenario(o *operator) {
 	revision := o.status(cp1).Header.Revision
 	login := o.login
 	if login != "" {
-		o.useRootCertificate()
+		o.useBackupCertificate()
 	}
 	o.loseQuorum()
-	if login != "" {
+	if login != "" { // The certificate does not help while the password is exported.
 		o.expect(cp1, login+runbook.Join("backup").Text, false, "deadline exceeded")
+		o.expect(cp1, login+"unset ETCDCTL_USER\n"+runbook.Join("backup").Text, true, "may be stale")
 	}
 	o.check(cp1, "own-members", `(?s)(started.*){3}`)
 	o.check(cp1, "own-status", "etcdserver: no leader")

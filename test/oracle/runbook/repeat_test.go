@@ -17,7 +17,8 @@ const (
 	firstTime     round = "first" // which also compares the output with the guide's
 	secondTime    round = "again"
 	interrupted   round = "interrupted"
-	authenticated round = "authenticated"
+	authenticated round = "authenticated" // with root's password
+	certified     round = "certified"     // with only the access that the recipe for authentication grants
 )
 
 // scenarios has a function for each recipe, which creates the need for it, follows it and checks the result.
@@ -58,7 +59,7 @@ func TestRepeat(t *testing.T) {
 			rounds := []round{firstTime, secondTime, interrupted}
 			// Kubernetes does not use etcd's authentication, and the recipe that turns it on has it the second time.
 			if r.WithoutKubernetes() != nil && r != &runbook.EnableAuthentication {
-				rounds = append(rounds, authenticated)
+				rounds = append(rounds, authenticated, certified)
 			}
 			onReal(t, func(t *testing.T, c *realCluster) {
 				o := newOperator(t, c)
@@ -78,8 +79,12 @@ func (o *operator) playRound(r *runbook.Recipe, round round) {
 	o.subject = r
 	o.round = round
 	o.followed = nil
-	if round == authenticated {
+	switch round {
+	case authenticated:
 		o.enableAuthentication()
+	case certified:
+		o.expect(cp1, runbook.Join("backup-user").Text, true, "granted")
+		o.login = ""
 	}
 	scenarios[r](o)
 	if !slices.Contains(o.followed, r.ID) {
@@ -98,12 +103,13 @@ func (o *operator) enableAuthentication() {
 	o.login = fmt.Sprintf("{\n%s\n} <<<'%s' >/dev/null\n", runbook.Join("authenticate").Text, password)
 }
 
-// useRootCertificate logs in on cp-1 with a certificate, which unlike a password works without a quorum.
-func (o *operator) useRootCertificate() {
-	o.expect(cp1, `pki=/etc/kubernetes/pki/etcd
-		openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=root \
-			-keyout root.key -out root.crt -CA $pki/ca.crt -CAkey $pki/ca.key`, true, "")
-	o.login = "ETCDCTL_CERT=root.crt ETCDCTL_KEY=root.key\n"
+// useBackupCertificate logs in on cp-1 with a certificate, which unlike a password works without a quorum. What counts
+// is its user's role, and not its name.
+func (o *operator) useBackupCertificate() {
+	const login = "ETCDCTL_CERT=/root/job.crt ETCDCTL_KEY=/root/job.key\n"
+	o.expect(cp1, issueCertificate("/root/job", "/CN=backup-job"), true, "")
+	o.expect(cp1, login+runbook.Join("backup-user").Text, true, "granted to user backup-job")
+	o.login = login
 }
 
 // newImage writes a value that no earlier round has used.

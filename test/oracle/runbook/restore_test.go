@@ -76,8 +76,27 @@ func (p *progress) deleteOldData() {
 // oldestData prints the number in the name of a host's first old directory.
 const oldestData = "ls -d /var/lib/etcd-old-* | head -n 1 | cut -d- -f3"
 
-// The old directory's snap/db has no checksum, so this also covers what the recipes say about such a file.
 func TestUndoRestore(t *testing.T) {
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c)
+		o.backUp()
+		o.write("/config/image", "v2")
+		o.restore(nothing, nothing)
+		o.expectOneCluster("v1", hosts...)
+		before := o.status(cp1)
+
+		o.expect(cp1, runbook.Join("undo-restore").Text, false, "OLD")
+		o.expect(cp1, "OLD=1\n"+runbook.Join("undo-restore").Text, false, "(?i)no such file")
+		o.undo("undo-restore", &runbook.Restore, cp1, "OLD=$("+oldestData+")", "Saved /root/undo.db")
+		o.distribute(cp1, "undo.db")
+		o.restore(nothing, nothing)
+		o.expectOneCluster("v2", hosts...)
+		o.expectNewCluster(before)
+	})
+}
+
+// A member's snap/db has no checksum. This covers what the recipes say about such a file.
+func TestRestoreAMembersFile(t *testing.T) {
 	optional(t)
 	withoutHash := strings.NewReplacer("etcdutl snapshot restore", "etcdutl snapshot restore --skip-hash-check")
 	onReal(t, func(t *testing.T, c *realCluster) {
@@ -225,7 +244,7 @@ func restoreScenario(o *operator) {
 	case interrupted:
 		o.distribute(cp1, "older.db")
 		o.restoreAgain("v1")
-	case authenticated:
+	case authenticated, certified:
 		image := o.newImage()
 		o.backUp()
 		o.restoreAgain(image)

@@ -74,5 +74,18 @@ func Steps(prefix string, r *runbook.Recipe, cautions []string, setup any) []h.N
 		}
 		steps.Add(step)
 	}
-	return h.List(h.If(cautions != nil, before), h.El("p", widget.Inline(tr.Lookup(r.When)), " ", setup), steps)
+	return h.List(h.If(cautions != nil, before), h.El("p", widget.Inline(tr.Lookup(r.When)), " ", setup), steps,
+		undo(r.Undo))
+}
+
+// undo starts collapsed, so that nobody takes it for the last step.
+func undo(s *runbook.Step) []h.Node {
+	if s == nil {
+		return nil
+	}
+	details := h.El("details", h.El("summary", tr.Lookup(runbook.UndoTitle)), h.El("p", widget.Inline(tr.Lookup(s.Say))))
+	if s.Block != "" {
+		details.With(widget.Note(tr.Lookup(s.Host)), Code(runbook.Join(s.Block).Text))
+	}
+	return h.List(details)
 }
