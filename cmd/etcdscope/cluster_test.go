@@ -64,18 +64,12 @@ func TestASignalEndsTheChildrenOfAClustersProgram(t *testing.T) {
 	}
 }
 
-func TestAClusterUnderNohupSurvivesAHangup(t *testing.T) {
-	plain := program("cluster", "--port", "0", "--", "sh", "-c", nested)
+// The program inherits an ignored signal only if the cluster has not asked for it.
+func TestAClusterLeavesNohupInForce(t *testing.T) {
+	plain := program("cluster", "--port", "0", "--", "sh", "-c", "kill -HUP $PPID $$; echo alive")
 	cluster := exec.Command("sh", append([]string{"-c", `trap '' HUP; exec "$@"`, "nohup"}, plain.Args...)...)
 	cluster.Env = plain.Env
-	in, out := startNested(t, cluster)
-	if err := cluster.Process.Signal(syscall.SIGHUP); err != nil {
-		t.Fatal(err)
-	}
-
-	_, _ = io.WriteString(in, "alive\n")
-	answer, _ := io.ReadAll(out)
-	if err := cluster.Wait(); err != nil || string(answer) != "alive\n" {
-		t.Errorf("the child says %q: %v", answer, err)
+	if answer, err := cluster.Output(); err != nil || string(answer) != "alive\n" {
+		t.Errorf("the program says %q: %v", answer, err)
 	}
 }
