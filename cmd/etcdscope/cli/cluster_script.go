@@ -47,17 +47,19 @@ func (c *liveCluster) repairAfter(failure *realtime.Failure) {
 	c.notices.add(text)
 }
 
-// warnOfMissedFaults is for after the cluster has stopped. A script without a program may be only a demonstration.
+// warnOfMissedFaults is for after the cluster has stopped. A script without a program may be only a demonstration,
+// and one that has failed had its faults cut short.
 func (c *liveCluster) warnOfMissedFaults() {
 	o := c.options
 	seen := c.instance.Cluster.Exposure()
-	if o.scriptFile == "" || !seen.HadFault || seen.Exposed {
+	isMissed := seen.HadFault && !seen.Exposed
+	if o.scriptFile == "" || c.scriptFailed.Load() || !isMissed {
 		return
 	}
 
 	if seen.Connected {
-		c.notices.add("Warning: every fault was over before the program connected. To make the script wait for it, " +
-			"begin " + o.scriptFile + " with: " + waitForProgram)
+		c.notices.add("Warning: every fault was over before the program connected. In " + o.scriptFile +
+			", time the faults with run instead of at, and begin with: " + waitForProgram)
 	} else if len(o.program) > 0 {
 		c.notices.add("Warning: the program never connected, so it met none of the faults. Check that it uses " +
 			"ETCDCTL_ENDPOINTS. If it is go test, pass -count=1 so that it cannot report a cached result.")

@@ -72,7 +72,7 @@ func TestAFailedScriptIsRepaired(t *testing.T) {
 	const script = "split c1 | n1,n2,n3\ncrash n3\nexpect n3.up\nheal\nrestart n3"
 	code, output := runScriptWith(t, script, "run until n3.up within 5m", "put")
 	inOrder := regexp.MustCompile(`(?s)PASS.*file:3:1: expect n3.up.*failed at line 3.*have been repaired`)
-	if code != bad || !inOrder.MatchString(output) {
+	if code != bad || !inOrder.MatchString(output) || strings.Contains(output, "Warning") {
 		t.Errorf("exit code %d:\n%s", code, output)
 	}
 }

@@ -25,8 +25,8 @@ var helps = map[string]helptext.Command{
 		Operands: "[SETTING=VALUE...] [-- COMMAND]",
 		About: "Runs a simulated cluster in real time, with a port for each member. With a COMMAND, it runs that " +
 			"against the cluster and returns its exit code.",
-		Note: "A script starts at once, so its faults can be over before go test has even compiled. To make it wait " +
-			"for the program's first request, begin it with:\n" + waitForProgram,
+		Note: "A script starts at once, so its faults can be over before go test has even compiled. Time them with " +
+			"run instead of at, and wait for the program's first request by beginning with:\n" + waitForProgram,
 		Examples: []string{"etcdscope cluster --open members=5",
 			"etcdscope cluster --script faults.etcd -- go test -count=1"},
 	},

@@ -54,8 +54,9 @@ var addressInText = regexp.MustCompile(
 // checkAddresses returns an error if a text names a host that is not the test's own.
 func checkAddresses(text string) error {
 	own := []string{"127.0.0.1", "localhost", spareAddress}
-	text = strings.NewReplacer("unix://", "", "unixs://", "", "#*://", "").Replace(text) // sockets, and a bash pattern
-	text = strings.ReplaceAll(text, "${PEER:?}", cp2.address())                          // The assignment to PEER is checked too.
+	// These are sockets' files, and a pattern in bash.
+	text = strings.NewReplacer("unix://", "", "unixs://", "", "#*://", "").Replace(text)
+	text = strings.ReplaceAll(text, "${PEER:?}", cp2.address()) // The assignment to PEER is checked too.
 	for _, h := range hosts {
 		own = append(own, h.name(), h.address())
 	}
