@@ -4,6 +4,7 @@ package runbook
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -137,6 +138,29 @@ func (o *operator) createCertificateUser() {
 	o.expect(cp1, ordersValues+create, true, "granted to user system:orders")
 	o.expect(cp1, "etcdctl user list", true, "^root\nshop\nsystem:orders\n$")
 	o.expect(cp1, withCertificate("system:orders")+runbook.Join("backup-user").Text, false, "application's user")
+}
+
+// A follower forwards a promotion to the leader with the caller's token, and a certificate's user has none.
+func TestPromoteThroughAFollowerWithACertificate(t *testing.T) {
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c)
+		o.expect(cp1, runbook.Join("backup-user").Text+"\netcdctl user add root:tulip && etcdctl auth enable", true, "")
+		o.settle()
+		o.wipe(cp3)
+		o.variables[cp1] = runbook.Join("member-values").Text + "\n"
+		o.variables[cp2] = o.variables[cp1]
+		out := o.eventually(cp1, runbook.Join("add-again").Text)
+		members := regexp.MustCompile(`ETCD_INITIAL_CLUSTER="(.*)"`).FindStringSubmatch(out)[1]
+		o.start(cp3, "--initial-cluster="+members, "--initial-cluster-state=existing")
+		o.status(cp3)
+
+		follower := cp1
+		if o.leader() == cp1 {
+			follower = cp2
+		}
+		impatient := strings.Replace(runbook.Join("promote").Text, "seq 120", "seq 6", 1)
+		o.expect(follower, impatient, true, threeHealthy)
+	})
 }
 
 // With TLS for the server alone, only a password identifies a client.
