@@ -44,7 +44,7 @@ func (o *operator) expectSample(block, out string) {
 	if *recordOutput && sample == "" {
 		if out != "" && o.real().version == "3.7" {
 			file := inRepository("internal/ops/runbook/output/samples", block+".txt")
-			must(o.T, os.WriteFile(file, []byte(strings.TrimRight(out, "\n")+"\n"), 0o644))
+			must(o.T, os.WriteFile(file, []byte(strings.TrimSuffix(out, "\n")+"\n"), 0o644))
 		}
 		return
 	}
