@@ -79,7 +79,7 @@ func (w *commandWriter) recipe(r *runbook.Recipe, cautions []string) {
 		w.step(fmt.Sprintf("     %d. ", i+1), s)
 	}
 	if r.Undo != nil {
-		w.heading(runbook.UndoTitle + ":")
+		w.heading("   " + runbook.UndoTitle)
 		w.step("     ", *r.Undo)
 	}
 }
