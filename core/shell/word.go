@@ -109,8 +109,12 @@ func (r *reader) inside(closing byte) word {
 		case c == '$' || c == '`':
 			w = append(w, r.dollar(true))
 		default:
-			add(r.text[r.pos : r.pos+1])
+			start := r.pos
 			r.pos++
+			for r.pos < len(r.text) && r.text[r.pos] != closing && strings.IndexByte("\\$`", r.text[r.pos]) < 0 {
+				r.pos++
+			}
+			add(r.text[start:r.pos])
 		}
 	}
 	return w

@@ -18,6 +18,15 @@ function introOf(block, previous) {
 }
 
 /**
+ * Returns the language that a highlighter has marked a block with, or "".
+ * @param {Block} block
+ */
+function languageOf({ pre }) {
+  const marked = pre.querySelector('[class*=language-]') ?? pre.closest('[class*=language-]');
+  return marked?.className.match(/\blanguage-([\w-]+)/)?.[1] ?? '';
+}
+
+/**
  * @param {Block[]} blocks
  * @param {(name: string) => string} setting
  * @returns {Record<string, unknown>}
@@ -30,6 +39,7 @@ export function describePage(blocks, setting) {
   blocks.forEach((block, i) => {
     fields['text' + i] = block.skip ? '' : block.text;
     fields['intro' + i] = introOf(block, blocks[i - 1]);
+    fields['lang' + i] = languageOf(block);
     fields['skip' + i] = block.skip;
     fields['force' + i] = block.force;
     for (const name of ['before', 'on']) {

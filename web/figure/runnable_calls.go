@@ -33,7 +33,7 @@ func (c call) page() plan.Page {
 	p := plan.Page{Address: c.text("address"), Config: c.text("config"), Setup: c.text("setup")}
 	for i := range min(c.number("blocks"), plan.MaxBlocks+1) {
 		field := func(name string) string { return c.text(name + strconv.Itoa(i)) }
-		p.Sources = append(p.Sources, plan.Source{Text: field("text"), Intro: field("intro"),
+		p.Sources = append(p.Sources, plan.Source{Text: field("text"), Intro: field("intro"), Language: field("lang"),
 			Skip: field("skip") == "true", Force: field("force") == "true", Before: field("before"), On: field("on")})
 	}
 	return p

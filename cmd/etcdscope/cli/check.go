@@ -29,7 +29,7 @@ type checkedFile struct {
 	Omitted []omittedBlock `json:"omitted,omitempty"`
 }
 
-// omittedBlock calls etcd's tools, but is not among the blocks that are run.
+// omittedBlock is neither run nor compared, although it looks as though it should be.
 type omittedBlock struct {
 	Line   int    `json:"line"`
 	Reason string `json:"reason"`
@@ -93,7 +93,7 @@ func checkTutorials(args []string, s Streams) int {
 		return printPlans(files, o, s)
 	}
 
-	report, code := checkReport{}, ok
+	report, code, passed := checkReport{}, ok, 0
 	for _, name := range files {
 		file, exhausted := checkWithinBudget(name, o, s)
 		if file.Error != "" {
@@ -102,6 +102,8 @@ func checkTutorials(args []string, s Streams) int {
 		}
 		if file.count(tutorial.Failed)+file.count(tutorial.Differs) > 0 || *strict && file.unchecked() != "" {
 			code = max(code, bad)
+		} else if file.Error == "" {
+			passed++
 		}
 		if !*asJSON && file.Error == "" {
 			file.print(s.Out, *verbose, *strict)
@@ -112,6 +114,9 @@ func checkTutorials(args []string, s Streams) int {
 		}
 	}
 
+	if !*asJSON && len(files) > 1 {
+		_, _ = fmt.Fprintf(s.Out, "files: %d, passed: %d\n", len(files), passed)
+	}
 	if *asJSON {
 		report.OK = code == ok
 		encoder := json.NewEncoder(s.Out)

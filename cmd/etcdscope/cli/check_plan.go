@@ -72,9 +72,12 @@ func stepDetails(step *plan.Step) (lines []string) {
 		}
 	}
 	for _, need := range step.Needs {
-		lines = append(lines, strings.TrimSpace(fmt.Sprintf("provided if missing: %s %s", need.Kind, need.Path)))
+		lines = append(lines, strings.TrimSpace(fmt.Sprintf("assumes: %s %s", need.Kind, need.Path)))
 	}
 
+	if step.Shown != nil {
+		lines = append(lines, "its output is compared")
+	}
 	if step.Endless {
 		lines = append(lines, "keeps running")
 	}

@@ -130,7 +130,15 @@ func (file *checkedFile) summary() string {
 			counts = append(counts, fmt.Sprintf("%s: %d", statusWords[status], n))
 		}
 	}
-	return fmt.Sprintf("blocks: %d, %s", len(file.Blocks), strings.Join(counts, ", "))
+	compared := 0
+	for _, b := range file.Blocks {
+		for _, c := range b.Commands {
+			if c.Expected != "" && (c.Status == tutorial.Ran || c.Status == tutorial.Differs) {
+				compared++
+			}
+		}
+	}
+	return fmt.Sprintf("blocks: %d, %s; outputs compared: %d", len(file.Blocks), strings.Join(counts, ", "), compared)
 }
 
 // withoutControls keeps a file's text from sending escape sequences to the terminal.

@@ -87,14 +87,19 @@ func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
 			"$ etcdctl lease revoke 694d77aa9e38260f\n```": "",
 		"<div data-etcd-skip>\n\n```\netcdctl get\n```\n</div>": "",
 
-		"```\netcdctl put <key> b\n```":                     "guess: In place of <key>",
-		"```\nsudo apt install etcd\netcdctl put a b\n```":  "-:2: skipped: sudo apt install etcd",
-		"```\netcdctl make-mirror b:2379\n```":              "not simulated",
-		"```\n$ etcdctl get a\na\nb\n```":                   "guess: The page reads keys that it never writes",
-		"```\netcdctl --endpoints db:2379 get a\n```":       "guess: Using n1 for db:2379",
-		"```\nprepare\netcdctl get a\n```":                  "skipped: prepare",
-		"```\nUsage: below\netcdctl get\n```":               "-:2: left out",
-		"```\n# The error is fine.\netcdctl compact 9\n```": "guess: A comment next to this",
+		"```\netcdctl put <key> b\n```":                                          "guess: In place of <key>",
+		"```\nsudo apt install etcd\netcdctl put a b\n```":                       "-:2: skipped: sudo apt install etcd",
+		"```\netcdctl make-mirror b:2379\n```":                                   "not simulated",
+		"```\n$ etcdctl get a\na\nb\n```":                                        "guess: The page reads keys that it never writes",
+		"```\netcdctl --endpoints db:2379 get a\n```":                            "guess: Using n1 for db:2379",
+		"```\nprepare\netcdctl get a\n```":                                       "skipped: prepare",
+		"```\netcdctl get a\n```\nYou get:\n```\na\n```":                         "This may be output, but it was not compared",
+		"```\n$ etcdctl put a b\nOK\n$ etcdctl get a\n```":                       "guess: The page shows no output for this",
+		"```\n$ etcd-ctl get a\n```":                                             "not recognized as commands",
+		"<p><span data-etcd-confg=a></span></p>\n\n```\netcdctl get a\n```":      "data-etcd-confg is not one of",
+		"```\netcdctl get a\n```\nThe same result in Go:\n```go\ncli.Get()\n```": "",
+		"```\nUsage: below\netcdctl get\n```":                                    "-:2: left out",
+		"```\n# The error is fine.\netcdctl compact 9\n```":                      "guess: A comment next to this",
 	} {
 		code, out, _ := terminal(page, "check", "-")
 		strict, _, _ := terminal(page, "check", "-strict", "-")

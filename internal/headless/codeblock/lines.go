@@ -149,8 +149,9 @@ func dedent(lines []string) []string {
 // HasToolCall reports whether any line of a text is clearly a call of etcdctl, etcdutl or kubectl.
 func HasToolCall(text string) bool {
 	for line := range strings.Lines(text) {
-		command, _ := cutPrompt(line, false)
-		if len(command) <= MaxBytes && callsEtcd(strings.TrimSpace(command)) {
+		command, hasPrompt := cutPrompt(line, false)
+		program, _, _ := strings.Cut(command, " ")
+		if len(command) <= MaxBytes && callsEtcd(strings.TrimSpace(command)) || hasPrompt && IsMisspelled(program) {
 			return true
 		}
 	}

@@ -30,6 +30,8 @@ type Command struct {
 	Output   []string // what the block shows it printing
 	Comments []string // those next to it, without their #
 
+	SpaceAfterBackslash bool // on its first line, from which it has been removed
+
 	Aside bool // a comment says to run it in another terminal
 	Typed bool // it is a line that is typed at etcdctl watch -i
 }
@@ -231,6 +233,7 @@ var (
 	aside = lazy.Regexp(`(?i)(?:terminal|shell|window|终端|窗口)[^:：]*[:：]\s*(?:\$ )?(\S*etcdctl .*)`)
 	// Some authors print output as comments. These are its beginnings that no remark has.
 	commentedOutput = lazy.Regexp(`^(?:OK$|PUT$|\{"|lease [0-9a-f]{8}|Error: |\+--)`)
+	outputHeading   = lazy.Regexp(`^(?i:output|result|输出)[:：]$`)
 )
 
 func (r *reader) readComment(line string) {
@@ -238,6 +241,15 @@ func (r *reader) readComment(line string) {
 	text := strings.TrimSpace(strings.TrimLeft(line, "#/"))
 	if m := aside().FindStringSubmatch(text); m != nil {
 		r.block.Commands = append(r.block.Commands, Command{Syntax: Parse(m[1]), Line: r.at, Aside: true})
+		return
+	}
+	result, hasArrow := strings.CutPrefix(text, "=> ")
+	switch {
+	case r.adjacent && !r.echoing && outputHeading().MatchString(text):
+		r.echoing = true
+		return
+	case r.adjacent && hasArrow:
+		r.addOutput(result)
 		return
 	}
 	if r.adjacent && (r.echoing || commentedOutput().MatchString(text)) {
@@ -255,6 +267,7 @@ func (r *reader) readComment(line string) {
 func (r *reader) readCommand(first string) {
 	r.dropCaption()
 	c := Command{Line: r.at, Comments: r.comments}
+	c.SpaceAfterBackslash = strings.HasSuffix(first, `\`) && !strings.HasSuffix(r.lines[r.at], `\`)
 	c.Syntax, r.at = r.gather(r.at, first)
 	end := c.outline.End
 	if comment := strings.Trim(c.Text[end:], "# \t\n"); comment != "" && !c.outline.Unfinished {
@@ -296,22 +309,34 @@ var (
 // gather returns the whole command that starts on a line, and its last line. One that never ends is just that line.
 func (r *reader) gather(start int, first string) (command *Syntax, last int) {
 	command = Parse(first)
+	text := first // It is ahead of the command while more lines are certain to follow, since parsing each would be slow.
 	for last = start; last+1 < len(r.lines); last++ {
-		text, next := command.Text, r.lines[last+1]
+		next := r.lines[last+1]
 		// These two are the author's mistakes, but what follows them is certainly not output.
 		spaceAfterBackslash := brokenContinuation().MatchString(text[strings.LastIndex(text, "\n")+1:])
 		noBackslash := flagLine().MatchString(next) && strings.Contains(text, "etcd") && !strings.Contains(text, "help")
 		if !command.outline.Unfinished && !spaceAfterBackslash && !noBackslash {
 			return command, last
 		}
-		if !command.outline.OpenDocument && r.prompted && surePrompt().MatchString(next) {
+		inDocument := command.outline.OpenDocument
+		if !inDocument && r.prompted && surePrompt().MatchString(next) {
 			break
 		}
 		if r.prompted && (next == ">" || strings.HasPrefix(next, "> ")) {
 			next = strings.TrimPrefix(next[1:], " ")
 		}
-		command = Parse(text + "\n" + next)
+
+		text += "\n" + next
+		mayEnd := !strings.HasSuffix(next, ` \`) || strings.Contains(next, "#") || !command.outline.Unfinished
+		if inDocument {
+			mayEnd = strings.Contains(command.Text, strings.TrimSpace(next))
+		}
+		if mayEnd {
+			command = Parse(text)
+		}
 	}
+
+	command = Parse(text)
 	if command.outline.Unfinished && !command.outline.OpenDocument && !strings.HasSuffix(first, `\`) {
 		return Parse(first), start
 	}

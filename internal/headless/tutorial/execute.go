@@ -104,6 +104,7 @@ func (s *Session) contextOf(r *Result) compare.Context {
 	if count := len(s.members()); isOwn || count > 1 { // The author's first kubeadm node may be one of several.
 		context.Members = count
 	}
+	context.OwnData = isOwn && !s.doubtful && s.Plan.Start.Setup == nil && s.values.snapshot != ""
 	context.AnyScheme = !s.hasHosts()
 
 	// A ready cluster prints a member's own URL for any endpoint that leads to it, such as the default one.

@@ -98,7 +98,8 @@ const (
 var (
 	shellGuesses = []string{pairedHost, "Using the container of %s for %s", uncertified}
 	// routine are parts of the notes that say nothing about a tutorial, and that most of its commands would repeat.
-	routine = []string{"version 3 is the only API", "sudo was ignored", "nohup was ignored", "Commands now run on"}
+	routine = []string{"version 3 is the only API", "sudo was ignored", "nohup was ignored", "Commands now run on",
+		"is not set, so it expands"}
 )
 
 // addShellNote passes a note on, and records whether an earlier command has had it too.

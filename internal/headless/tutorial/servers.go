@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/compare"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -24,10 +25,24 @@ func (s *Session) startServer(r *Result, command string) {
 	}
 	s.runInShell(r, inBackground(command))
 	s.wait(sim.Second, func() bool { return !r.IsRunning() })
+	s.quoteLog(r)
 	for _, then := range service.Commands {
 		if r.IsRunning() {
 			s.quietly(then)
 		}
+	}
+}
+
+// quoteLog says why a server has exited, if it has written that to a file.
+func (s *Session) quoteLog(r *Result) {
+	calls := r.Step.Calls
+	if r.Exit == 0 || r.Output != nil || len(calls) == 0 || calls[len(calls)-1].Writes == "" {
+		return
+	}
+	file := calls[len(calls)-1].Writes
+	search := `grep -v -e '"level":"info"' -e '"level":"warn"' "` + file + `" | head -n 1`
+	if line := strings.TrimSpace(s.try(s.world().Clone(), search, sim.Second).stdout); line != "" {
+		r.remark(plan.Note, msg.New("%s has: %s", file, line))
 	}
 }
 

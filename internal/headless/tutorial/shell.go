@@ -67,10 +67,10 @@ func (s *Session) succeeds(text string) bool {
 
 // outlook is what a command has done that has no Result.
 type outlook struct {
-	waiting bool // it has not ended, or wants a password
-	exit    int
-	edit    *shell.Edit
-	stderr  string
+	waiting        bool // it has not ended, or wants a password
+	exit           int
+	edit           *shell.Edit
+	stdout, stderr string
 }
 
 func (o outlook) succeeded() bool { return !o.waiting && o.exit == 0 }
@@ -91,7 +91,8 @@ func (s *Session) observe(w *world.World, step func(sim.Time, int) bool, patienc
 		if p.ID != id {
 			continue
 		}
-		_, stderr, exit := p.Text()
+		stdout, stderr, exit := p.Text()
+		o.stdout += stdout
 		o.stderr += stderr
 		if p.Done {
 			o.exit = exit

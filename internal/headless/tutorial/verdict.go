@@ -248,6 +248,9 @@ func (r *Result) compared(running bool) Verdict {
 	context := r.context
 	context.Running = running
 	switch shown := r.Step.Shown; {
+	case shown == nil && r.Step.Silent && r.linesOf(false) != nil:
+		return Verdict{Status: Ran, Remarks: []plan.Remark{{Kind: plan.Guess, Rule: "output",
+			Text: msg.New("The page shows no output for this, but it printed some. Show that, or write ... for it")}}}
 	case shown == nil:
 	case r.Clipped || max(r.lines, len(shown)) > compare.MaxLines:
 		return Verdict{Status: NotSimulated, Unproven: true, Why: msg.New("The output was not compared, because it has "+

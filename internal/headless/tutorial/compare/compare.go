@@ -43,6 +43,7 @@ type Context struct {
 	Running bool // it has not ended, so it may go on to print more than the page shows
 
 	IDs     []string // of this run's members and leases, as the output has them
+	OwnData bool     // the page has made every write, so it determines what a snapshot holds
 	Members int      // how many the page's cluster has, or 0 if that is not known
 
 	// IsFixed reports whether an address, without its scheme, is the page's choice and not the simulator's.
@@ -70,12 +71,12 @@ var (
 // IsLog reports whether a line is a record of a program's log.
 func IsLog(text string) bool { return logRecord().MatchString(strings.TrimSpace(text)) }
 
-// Matches reports whether output is what a page shows.
+// Matches reports whether output is what a page shows. Blank lines alone mean that there is none.
 func Matches(shown []string, output []Piece, c Context) bool {
 	m := newMatcher(c)
 	want := m.shownLines(shown)
-	if !slices.ContainsFunc(want, func(l line) bool { return !l.optional }) {
-		return true
+	if want != nil && !slices.ContainsFunc(want, func(l line) bool { return !l.optional }) {
+		return true // The page has only logs or remarks, so it says nothing about the result.
 	}
 	got := m.printedLines(output)
 	m.findFixedAddresses(got)
@@ -105,7 +106,7 @@ type matcher struct {
 }
 
 func newMatcher(c Context) *matcher {
-	return &matcher{context: c, format: formatOf(c.Calls), fixed: map[string]bool{}, masked: map[maskKey]string{}}
+	return &matcher{context: c, format: formatOf(c), fixed: map[string]bool{}, masked: map[maskKey]string{}}
 }
 
 func (m *matcher) shownLines(shown []string) (lines []line) {

@@ -55,6 +55,11 @@ var cases = map[string]struct {
 	"a lease's keys": {"etcdctl lease timetolive 1 --keys", "lease " + ownLease + " granted, attached keys([a b])",
 		[]string{"lease 694d77aa9e38260f granted, attached keys([b a])"},
 		[]string{"lease 694d77aa9e38260f granted, attached keys([b c])"}},
+	"a property that varies":   {"etcdctl endpoint status -w json | jq .[0].Status.dbSize", "20480", []string{"24576"}, nil},
+	"a property that does not": {"etcdctl get a -w json | jq .kvs[0].version", "2", nil, []string{"3"}},
+	"health checks": {"curl localhost:2379/readyz?verbose", "[+]a ok\n[+]b ok\nok", []string{"[+]b ok\n[+]a ok\nok"},
+		[]string{"[+]a ok\n[-]b failed\nok"}},
+	"nothing": {"etcdctl get a", "a\n1", nil, []string{""}},
 	"pods": {"kubectl get pods", "NAME   READY   AGE\nweb-7854ff8877-abcde   1/1   3s\n",
 		[]string{"NAME READY AGE\nweb-5d59d67564-x2k9p  1/1  2d4h"}, []string{"NAME READY AGE\nweb-5d59d67564-x2k9p 0/1 3s"}},
 }

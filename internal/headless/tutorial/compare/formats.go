@@ -20,7 +20,7 @@ type format struct {
 	rows       []pattern           // lines that come in any order, as those of tables do
 
 	addresses bool // it prints those of members
-	unordered bool // so do the objects in its JSON arrays
+	unordered bool // its lists, and the objects in its JSON arrays, come in any order
 	repeats   bool // it prints the same line for as long as it runs
 	leaders   bool // it says which members lead
 }
@@ -60,6 +60,7 @@ var (
 	versions = lazy.Regexp(`\bv?3\.\d+\.\d+[\w.+-]*`)
 
 	border        = whole(`[+┌├└][-+|─┬┼┴┐┤┘]+`)
+	healthCheck   = whole(`\[[+-]\].*`)
 	metricComment = whole(`# (?:HELP|TYPE) .*`)
 )
 
@@ -93,7 +94,9 @@ var (
 	snapshotFormat = format{frames: frames(isBorder),
 		properties: []string{"hash", "revision", "totalkey", "totalsize", "keys", "size", "version"},
 		tables:     []table{{columns: []pattern{aHash, aNumber, aNumber, aSize, aVersion}, sorted: true}}}
-	leaseFormat = format{properties: header, repeats: true, rows: []pattern{anID},
+	ownSnapshotFormat = format{frames: frames(isBorder), properties: []string{"hash", "totalsize", "size", "version"},
+		tables: []table{{columns: []pattern{aHash, nil, nil, aSize, aVersion}, sorted: true}}}
+	leaseFormat = format{properties: header, repeats: true, unordered: true, rows: []pattern{anID},
 		fields: []field{lazy.Regexp(`^(?:lease )?(` + idShape + `)\b`), lazy.Regexp(`remaining\((\d+)s\)`)}}
 	versionFormat = format{fields: []field{lazy.Regexp(`(?i)version:? (` + versionShape + `)$`),
 		lazy.Regexp(`^(?:Git SHA|Go Version|Go OS/Arch): (.*)`)}}
@@ -136,6 +139,8 @@ func curlFormat(words codeblock.Words) format {
 	case words.Mentions("/metrics"):
 		return format{addresses: true, fields: []field{sample, ids, lazy.Regexp(`version="([^"]*)"`)},
 			frames: frames(isMetricComment)}
+	case words.Mentions("/readyz"), words.Mentions("/livez"):
+		return format{rows: []pattern{healthCheck}}
 	case words.Mentions("/version"):
 		return format{properties: []string{"etcdserver", "etcdcluster", "storage"}}
 	case words.Mentions("/maintenance/"):
@@ -148,11 +153,14 @@ func curlFormat(words codeblock.Words) format {
 	return format{properties: append([]string{"token"}, header...)}
 }
 
-func etcdctlFormat(words codeblock.Words) format {
+func etcdctlFormat(words codeblock.Words, ownData bool) format {
 	operands := words.Operands()
 	f, found := etcdctlFormats[operands.At(0)+" "+operands.At(1)]
 	if !found {
 		f = etcdctlFormats[operands.At(0)]
+	}
+	if ownData && words.Is("etcdutl", "snapshot", "status") {
+		return ownSnapshotFormat
 	}
 	// In the simple format, JSON is a user's value.
 	layout := words.Flag("-w") + words.Flag("--write-out")
@@ -164,15 +172,18 @@ func etcdctlFormat(words codeblock.Words) format {
 }
 
 // formatOf returns what can vary in the output of a command's calls.
-func formatOf(calls []codeblock.Call) (f format) {
+func formatOf(context Context) (f format) {
+	calls := context.Calls
 	var loose format
 	printsData := false
 	for i, c := range calls {
 		isFilter := i > 0 && calls[i-1].Piped
 		switch program := c.Program(); {
+		case isFilter && program == "jq" && slices.Contains(f.properties, selectedProperty(c.Operands().At(0))):
+			f.fields = append(slices.Clip(f.fields), scalar)
 		case c.Substituted && !slices.ContainsFunc(calls[i:], echoes), isFilter && !c.Is("etcdctl"):
 		case program == "etcdctl", program == "etcdutl":
-			f = merge(f, etcdctlFormat(c.Words))
+			f = merge(f, etcdctlFormat(c.Words, context.OwnData))
 			printsData = printsData || c.Is("etcdctl", "get") || c.Is("etcdctl", "watch") || c.Is("etcdctl", "txn")
 		case program == "etcd":
 			f = merge(f, versionFormat)
@@ -194,6 +205,16 @@ func formatOf(calls []codeblock.Call) (f format) {
 		return f
 	}
 	return merge(f, loose)
+}
+
+var (
+	lastProperty = lazy.Regexp(`\.(\w+)$`)
+	scalar       = whole(`"?[\w.]+"?`)
+)
+
+// selectedProperty returns the property that a jq filter ends with, as a format names it.
+func selectedProperty(filter string) string {
+	return strings.ToLower(strings.NewReplacer(".", "", "_", "").Replace(lastProperty().FindString(filter)))
 }
 
 func echoes(c codeblock.Call) bool { return !c.Substituted && (c.Is("echo") || c.Is("printf")) }

@@ -55,12 +55,15 @@ func (m *matcher) maskAnew(text string, how masking) string {
 		masked = maskField(find, masked)
 	}
 	if f.addresses {
-		return sortList(address().ReplaceAllStringFunc(masked, m.maskAddress))
+		masked = address().ReplaceAllStringFunc(masked, m.maskAddress)
 	}
-	if masked == spaced && f.tables == nil {
+	if f.unordered {
+		masked = sortList(masked)
+	}
+	if masked == spaced && f.tables == nil && !f.addresses && !f.unordered {
 		return text
 	}
-	return sortList(masked)
+	return masked
 }
 
 func maskField(find field, text string) string {
@@ -151,7 +154,7 @@ var (
 	property = lazy.Regexp(`^"(\w+)" ?: ?(.*?),?$`)
 	// An ID that is short has been chosen by the user, or is zero.
 	longNumber = whole(`"?(?:\d{12,20}|` + idShape + `|` + varies + `)"?`)
-	idNames    = []string{"id", "lease", "leader", "clusterid", "memberid"}
+	idNames    = []string{"id", "lease", "leader"}
 )
 
 // maskProperty is for a line of indented JSON, or of etcdctl's fields format.

@@ -3,19 +3,23 @@ package markdown
 import (
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
 
 var (
-	tag          = regexp.MustCompile(`<(/?)(div|script|section|span)\b((?:[^>"']|"[^"]*"|'[^']*')*)>`)
-	attribute    = regexp.MustCompile(`data-etcd-(\w+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s>]+)))?`)
-	comment      = regexp.MustCompile(`(?s)<!--.*?-->`)
-	preformatted = regexp.MustCompile(`(?is)<pre\b[^>]*>(.*?)</pre>`)
-	anyTag       = regexp.MustCompile(`</?[A-Za-z](?:[^>"']|"[^"]*"|'[^']*')*>`)
-	lineBreak    = regexp.MustCompile(`(?i)<br ?/?>`)
+	tag           = regexp.MustCompile(`<(/?)(div|script|section|span)\b((?:[^>"']|"[^"]*"|'[^']*')*)>`)
+	attribute     = regexp.MustCompile(`data-etcd-(\w+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s>]+)))?`)
+	comment       = regexp.MustCompile(`(?s)<!--.*?-->`)
+	preformatted  = regexp.MustCompile(`(?is)<pre\b[^>]*>(.*?)</pre>`)
+	anyTag        = regexp.MustCompile(`</?[A-Za-z](?:[^>"']|"[^"]*"|'[^']*')*>`)
+	languageClass = regexp.MustCompile(`^(?:<[^>]*>)?<[^>]*\blanguage-([\w-]+)`)
+	lineBreak     = regexp.MustCompile(`(?i)<br ?/?>`)
 )
+
+var attributeNames = strings.Fields("before blocks config labels on run setup skip theme view")
 
 // ReadHTML returns the page in an HTML file that a person has written. It does not know any highlighter's markup.
 func ReadHTML(source string) plan.Page {
@@ -35,7 +39,11 @@ func (r *reader) readHTML(markup string, line int) {
 		r.readTags(before)
 		r.intro.WriteString(textOf(before))
 		line += strings.Count(before, "\n")
-		r.addBlock(textOf(code), line)
+		language := ""
+		if m := languageClass.FindStringSubmatch(markup[at[0]:at[3]]); m != nil {
+			language = m[1]
+		}
+		r.addBlock(textOf(code), language, line)
 		line += strings.Count(code, "\n")
 		done = at[3]
 	}
@@ -55,6 +63,9 @@ func (r *reader) readTags(markup string) {
 		attributes := map[string]string{}
 		for _, a := range attribute.FindAllStringSubmatch(t[3], -1) {
 			attributes[a[1]] = html.UnescapeString(a[2] + a[3] + a[4])
+			if !slices.Contains(attributeNames, a[1]) {
+				r.page.Unknown = append(r.page.Unknown, "data-etcd-"+a[1])
+			}
 		}
 		if config, found := attributes["config"]; found {
 			r.page.Config = config

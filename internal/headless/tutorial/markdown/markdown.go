@@ -18,6 +18,8 @@ import (
 var (
 	frontMatter = regexp.MustCompile(`\A(?s:---\n.*?\n---|\+\+\+\n.*?\n\+\+\+)\n`)
 	fence       = regexp.MustCompile("(?m)^\\s*(?:```|~~~)")
+	// Hugo's shortcode for a code block.
+	highlight = regexp.MustCompile(`(?m)^([ \t]*)\{\{< */?highlight *([\w-]*).*>\}\}[ \t]*$`)
 )
 
 type reader struct {
@@ -29,6 +31,7 @@ type reader struct {
 // Read returns the page in a Markdown file. Any text is valid.
 func Read(source string) plan.Page {
 	source = strings.ReplaceAll(source, "\r\n", "\n")
+	source = highlight.ReplaceAllString(source, "$1```$2")
 	header := frontMatter.FindString(source)
 	r := &reader{}
 	r.read([]byte(source[len(header):]), strings.Count(header, "\n"))
@@ -40,7 +43,13 @@ func (r *reader) read(source []byte, skipped int) {
 	root := goldmark.DefaultParser().Parse(text.NewReader(source))
 	line, counted := skipped+1, 0
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // It never returns an error.
-		if !entering || n.Type() != ast.TypeBlock || n.Lines().Len() == 0 {
+		if !entering || n.Type() != ast.TypeBlock {
+			return ast.WalkContinue, nil
+		}
+		if n.Lines().Len() == 0 {
+			if n.Kind() == ast.KindFencedCodeBlock { // It may show that a command prints nothing.
+				r.addBlock("", "", line)
+			}
 			return ast.WalkContinue, nil
 		}
 		start := max(n.Lines().At(0).Start, counted)
@@ -50,12 +59,12 @@ func (r *reader) read(source []byte, skipped int) {
 		body := n.Lines().Value(source)
 		switch n := n.(type) {
 		case *ast.FencedCodeBlock:
-			r.addBlock(string(body), line)
+			r.addBlock(string(body), string(n.Language(source)), line)
 		case *ast.CodeBlock:
 			if fence.Match(body) { // MkDocs indents the content of tabs and notes.
 				r.read(body, line-1)
 			} else {
-				r.addBlock(string(body), line)
+				r.addBlock(string(body), "", line)
 			}
 		case *ast.HTMLBlock:
 			if n.HasClosure() {
@@ -70,8 +79,9 @@ func (r *reader) read(source []byte, skipped int) {
 	})
 }
 
-func (r *reader) addBlock(code string, line int) {
-	s := plan.Source{Text: code, Line: line, Intro: r.intro.String()}
+func (r *reader) addBlock(code, language string, line int) {
+	language, _, _ = strings.Cut(language, "{") // Some tools list the lines to highlight there.
+	s := plan.Source{Text: code, Language: language, Line: line, Intro: r.intro.String()}
 	r.intro.Reset()
 	for _, attributes := range r.open {
 		for name, value := range attributes {

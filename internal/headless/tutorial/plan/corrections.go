@@ -12,6 +12,8 @@ import (
 
 // The rules that change a command's text before anything else is decided.
 
+var afterBackslash = msg.Mark("a space or a comment after a backslash")
+
 // repairs undo what editors and blog engines do to commands. Each would make the command fail in a real terminal.
 var repairs = []struct {
 	find        func() *regexp.Regexp
@@ -19,7 +21,7 @@ var repairs = []struct {
 	mistake     string
 }{
 	{lazy.Regexp("\u00a0"), " ", msg.Mark("non-breaking spaces")},
-	{lazy.Regexp(`\\[ \t]+(?:#.*)?\n`), "\\\n", msg.Mark("a space or a comment after a backslash")},
+	{lazy.Regexp(`\\[ \t]+(?:#.*)?\n`), "\\\n", afterBackslash},
 	{lazy.Regexp(`\s+\\$`), "", msg.Mark("a backslash at its end")},
 	{lazy.Regexp(`([^\\\s])[ \t]*\n([ \t]*--[a-z])`), "$1 \\\n$2", msg.Mark("a missing backslash")},
 	{lazy.Regexp(`(\s)[–—]-?([a-z]{2})`), "$1--$2", msg.Mark("a typographic dash")},
@@ -34,7 +36,7 @@ func (p *Planner) correctTypography(s *Step) {
 				text = text[:at[0]] + r.find().ReplaceAllString(text[at[0]:at[1]], r.replacement) + text[at[1]:]
 			}
 		}
-		if text != s.Syntax.Text {
+		if text != s.Syntax.Text || r.mistake == afterBackslash && s.Command.SpaceAfterBackslash {
 			p.rewrite(s, text)
 			s.remark(Correction,
 				msg.New("A real shell would not run this as it is written, because of %v", msg.Marked(r.mistake)))
@@ -102,6 +104,34 @@ func (p *Planner) checkScheme(s *Step) {
 				s.remark(Correction, msg.New("A real etcdctl cannot connect to %s. Use http:// or https://", endpoint))
 				return
 			}
+		}
+	}
+}
+
+// simulatorFlags are those that only the simulator's etcdctl has.
+var simulatorFlags = []string{"client", "endpoint", "require-leader", "size", "watch-key", "watch-range-end",
+	"filter-put", "filter-delete", "fragment", "watchers"}
+
+// checkSimulatorFlags is for slips such as --endpoint. A block that its author has marked may mean the simulator's.
+func (p *Planner) checkSimulatorFlags(s *Step) {
+	if p.plan.Blocks[p.block].Force {
+		return
+	}
+	for _, c := range s.Calls {
+		own := c.Words
+		if end := own.Index("--"); end >= 0 {
+			own = own[:end]
+		}
+		for _, w := range own {
+			name, _, _ := strings.Cut(w.Text, "=")
+			if isAny(c.Words, "etcdctl") && strings.HasPrefix(name, "--") && slices.Contains(simulatorFlags, name[2:]) {
+				s.remark(Correction, msg.New("A real etcdctl does not know %s", name))
+			}
+		}
+	}
+	for _, name := range []string{"ETCDCTL_ENDPOINT", "ETCDCTL_CLIENT"} {
+		if s.Syntax.Sets(name) {
+			s.remark(Correction, msg.New("A real etcdctl does not know %s", name))
 		}
 	}
 }

@@ -44,17 +44,25 @@ func (p *Planner) textAfter(s *Step) []string {
 // expectOutput leaves out what a page shows under a command, but is not its output.
 func (p *Planner) expectOutput(s *Step) {
 	if s.Shown == nil {
+		s.Silent = s.Origin == Published && p.showsOutputOfOthers(s)
 		return
 	}
 	calls := s.Syntax.Main()
-	isEvent := (s.Shown[0] == "PUT" || s.Shown[0] == "DELETE") && p.plan.page.has(isWatch)
+	isOfWatch := isEvent(s.Shown) && p.plan.page.has(isWatch)
 	isRedirected := len(calls) > 0 && calls[len(calls)-1].Writes != "" && !ShowsError(s.Shown)
 	isGreeting := s.words().Is("ssh") && len(s.words().Operands()) == 1
 	readsKeys := func(words codeblock.Words) bool { return isWatch(words) || words.Is("etcdctl", "get") }
-	if isEvent && !anyCall(s.Calls, readsKeys) || isRedirected || isGreeting {
+	if isOfWatch && !anyCall(s.Calls, readsKeys) || isRedirected || isGreeting {
 		s.Shown = nil
 		s.remark(Guess, msg.New("The lines below this command are not its output, so they were not compared"))
 	}
+}
+
+// showsOutputOfOthers reports whether a read has no output on the page, although earlier commands of its block do.
+// That may be a way of saying that a key is gone.
+func (p *Planner) showsOutputOfOthers(s *Step) bool {
+	hasOutput := func(c codeblock.Command) bool { return c.Output != nil && c.Line < s.Command.Line }
+	return s.words().Is("etcdctl", "get") && slices.ContainsFunc(p.plan.Blocks[p.block].Commands, hasOutput)
 }
 
 // How long a command may take, in simulated time.

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
@@ -28,13 +27,15 @@ type Page struct {
 	Config  string // settings, as in a script's config line
 	Setup   string // commands that run before the first block
 	Sources []Source
+	Unknown []string // its attributes that start like ours, but are not
 }
 
 // Source is a code block of any language.
 type Source struct {
-	Text  string
-	Line  int    // of its first line of code in a file, or 0
-	Intro string // the prose between it and the block before
+	Text     string
+	Line     int    // of its first line of code in a file, or 0
+	Language string // that its author has named, or ""
+	Intro    string // the prose between it and the block before
 
 	Skip   bool   // the author does not want it run
 	Force  bool   // the author wants it run, although it does not look as if it used etcd
@@ -49,7 +50,7 @@ type Block struct {
 	Commands    []codeblock.Command
 	Preparation []*Step
 	Steps       []*Step
-	// Omitted says why a block that calls etcd's tools is not Runnable.
+	// Omitted says why a block is neither run nor compared, if it looks as though it should be.
 	Omitted Remark
 
 	preamble []string  // its lines before the first command
@@ -68,6 +69,8 @@ type Plan struct {
 
 	page    *survey
 	aliases []string
+	watches []*codeblock.Command // of the blocks that have been read
+	events  []string             // that were last given to one
 	end     progress
 }
 
@@ -103,14 +106,15 @@ func Read(p Page) (*Plan, error) {
 
 func (plan *Plan) addBlock(s Source, chosen bool) {
 	b := Block{Source: s, Runnable: chosen || s.Force && !s.Skip && s.Text != ""}
-	switch last := len(plan.Blocks) - 1; {
+	switch {
 	case b.Runnable && len(s.Text) <= codeblock.MaxBytes:
 		read := codeblock.Read(s.Text, plan.aliases...)
 		if !isDiagram(read) {
 			b.Commands, b.preamble = read.Commands, read.Preamble
 		}
-	case !b.Runnable && last >= 0:
-		b.isOutput = plan.Blocks[last].precedes(s)
+		plan.placeEvents(&b)
+	case !b.Runnable:
+		plan.placeOutput(&b)
 	}
 
 	switch {
@@ -118,7 +122,7 @@ func (plan *Plan) addBlock(s Source, chosen bool) {
 	case s.Skip:
 		b.Omitted = Remark{Kind: Note, Text: msg.New("It is marked with data-etcd-skip")}
 	default:
-		b.Omitted = Remark{Kind: Guess, Text: msg.New("It does not start like a shell session. " +
+		b.Omitted = Remark{Kind: Guess, Text: msg.New("It was not recognized as commands. " +
 			"Mark it with data-etcd-run or data-etcd-skip")}
 	}
 	plan.Blocks = append(plan.Blocks, b)
@@ -162,33 +166,3 @@ func (plan *Plan) Terminal() *Planner {
 
 // Mentions reports whether a text, such as an address, is anywhere in the page's code.
 func (plan *Plan) Mentions(text string) bool { return ContainsWord(plan.page.shown, text) }
-
-var introducesOutput = lazy.Regexp(`(?i)output|result|respon|returns|prints|should see|will see|输出|结果|返回`)
-
-// precedes takes the next block as the output of the last command, if the prose says that it is, and reports that.
-func (b *Block) precedes(next Source) (isOutput bool) {
-	b.next = next.Text
-	if len(b.Commands) == 0 || next.Skip {
-		return false
-	}
-	const longestIntro = 160
-	intro := strings.TrimSpace(next.Intro)
-	if len(intro) > longestIntro || intro != "" && !introducesOutput().MatchString(intro) {
-		return false
-	}
-	if slices.ContainsFunc(b.Commands, func(c codeblock.Command) bool { return c.Output != nil || c.OpensEditor() }) {
-		return false
-	}
-
-	last := &b.Commands[len(b.Commands)-1]
-	isSilent := last.First().Program() == "" || last.HasDocument()
-	if isSilent || intro == "" && startsAnotherStep(next.Text) {
-		return false
-	}
-	last.Output = strings.Split(strings.TrimRight(next.Text, "\n"), "\n")
-	return true
-}
-
-func startsAnotherStep(text string) bool {
-	return len(text) <= codeblock.MaxBytes && len(codeblock.Read(text).Commands) > 0 || assumedKeys(text) != nil
-}

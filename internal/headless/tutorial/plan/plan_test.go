@@ -2,6 +2,8 @@ package plan
 
 import (
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -16,6 +18,21 @@ func TestTheManualDescribesEveryRule(t *testing.T) {
 	for _, r := range rules {
 		if !strings.Contains(string(manual), "`"+r.name+"`") {
 			t.Errorf("docs/runnable.md does not name the rule %s", r.name)
+		}
+	}
+}
+
+func TestSimulatorFlagsAreAllListed(t *testing.T) {
+	for _, file := range []string{"etcdctl.go", "etcdctlrest.go"} {
+		source, err := os.ReadFile("../../../../core/cobra/" + file)
+		own := regexp.MustCompile(`Name: "([\w-]+)"[^{}]*Own: true`).FindAllStringSubmatch(string(source), -1)
+		if err != nil || own == nil {
+			t.Fatalf("%s has no flags of the simulator's: %v", file, err)
+		}
+		for _, m := range own {
+			if !slices.Contains(simulatorFlags, m[1]) {
+				t.Errorf("--%s is missing", m[1])
+			}
 		}
 	}
 }

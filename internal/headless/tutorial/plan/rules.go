@@ -30,6 +30,7 @@ var rules = []rule{
 	{"etcdutl", inBlock | Setup, (*Planner).moveToEtcdutl},
 	{"sudo", anywhere, (*Planner).checkSudo},
 	{"scheme", inBlock, (*Planner).checkScheme},
+	{"simulator-flag", Published, (*Planner).checkSimulatorFlags},
 	{"synonym", inBlock | Setup, (*Planner).useSynonyms},
 	{"ellipsis", inBlock | Typed, (*Planner).repeatConnection},
 

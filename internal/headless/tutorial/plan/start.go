@@ -46,6 +46,9 @@ var (
 
 func chooseStart(p Page, page *survey) (Start, error) {
 	d := &draft{}
+	for _, name := range p.Unknown {
+		d.note(msg.New("%s is not one of our attributes, so it was ignored.", name))
+	}
 	d.set("preset=etcd")
 	if needsVersion37().MatchString("/" + p.Address + "\n" + page.typed) {
 		d.set("version=3.7")

@@ -29,6 +29,7 @@ type Step struct {
 
 	// What counts as success.
 	Shown    []string // the output to compare, or nil
+	Silent   bool     // there is none, and the page may mean that it prints nothing
 	Endless  bool     // it is meant to keep running, as a watch is
 	Patience sim.Time // otherwise, how long it may take
 	Failure  Failure
