@@ -119,8 +119,10 @@ var (
 	// misuse matches the errors that nothing but a command's own text can cause.
 	misuse = lazy.Regexp(`flag provided but not defined|unknown (?:flag|command|shorthand)|invalid value`)
 	// absence matches those that a command which was not simulated could have prevented, by making or starting something.
-	absence = lazy.Regexp(`(?i)no such|not ?found|not exist|not loaded|cannot access|not running|refused|deadline exceeded|` +
-		`unhealthy|unable to|empty|requires|needs`)
+	absence = lazy.Regexp(`(?i)no such|not ?found|not exist|not loaded|cannot access|not running|refused|` +
+		`deadline exceeded|unhealthy|unable to`)
+	// lacksArgument matches those that come of a variable which such a command would have set.
+	lacksArgument = lazy.Regexp(`(?i)is empty|is required|requires|needs|expects|bad .* arg`)
 )
 
 func (r *Result) outcomeOfFailure(problem msg.Text) Verdict {
@@ -135,12 +137,17 @@ func (r *Result) outcomeOfFailure(problem msg.Text) Verdict {
 			Text: msg.New("A comment next to this speaks of an error, so its failure was accepted")}}}
 	case plan.ShowsError(shown):
 		return Verdict{Status: Differs}
-	case r.afterGap && !isMisuse && absence().MatchString(r.Printed()):
+	case r.afterGap && !isMisuse && r.lacksSomething():
 		return Verdict{Status: NotSimulated, Why: msg.New("It probably depends on an earlier command that was not simulated")}
 	case r.Exit == 0:
 		return Verdict{Status: Failed, Why: problem}
 	}
 	return Verdict{Status: Failed}
+}
+
+func (r *Result) lacksSomething() bool {
+	printed := r.Printed()
+	return absence().MatchString(printed) || r.Step.Syntax.Variables() != nil && lacksArgument().MatchString(printed)
 }
 
 // isShownToFail reports whether the page has the command's error.

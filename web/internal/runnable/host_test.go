@@ -138,7 +138,7 @@ func TestAWatchsEventAppearsWhereTheReaderIs(t *testing.T) {
 func TestAReaderIsToldOnceThatTheClusterIsNotThePages(t *testing.T) {
 	r := open(t, "docker compose up -d", "etcdctl put tea green\netcdctl get tea")
 	r.act("run", 0)
-	r.sees(0, "cannot run here", "needs Docker Compose")
+	r.sees(0, "You can go on", "needs Docker Compose")
 	r.act("run", 1)
 	r.sees(1, "tea\ngreen", "!cannot run here")
 	if count := strings.Count(r.html(1), "ran on a default cluster"); count != 1 {

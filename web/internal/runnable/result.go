@@ -155,6 +155,8 @@ func verdictOf(r *tutorial.Result, v tutorial.Verdict) verdict {
 		return verdict{"", tr.T("Stopped.")}
 	case status == tutorial.Skipped:
 		return verdict{"", tr.T("Skipped.") + " " + why}
+	case status == tutorial.NotSimulated && r.Step.StartsOwnCluster():
+		return verdict{" er-warn", why + " " + tr.T("You can go on with a default cluster.")}
 	case status == tutorial.NotSimulated && why != "":
 		return verdict{" er-warn", tr.T("This cannot run here: %s", why)}
 	case status == tutorial.Failed && why != "":
