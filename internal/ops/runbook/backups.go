@@ -91,10 +91,10 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 				"`/var/lib/etcd-used-…` directories, which stop a revision from being used twice.")},
 	},
 	Undo: &Step{Host: oneHost, Block: "undo-restore",
-		Say: msg.Mark("Among the old data of all hosts, choose the directory with the highest revision below this " +
-			"restore's `REVISION`. On its host, this turns it into a backup, `/root/undo.db`. Start over from " +
-			"step 1 with that file, which loses the writes since the restore. Don't just move the directories " +
-			"back, because the revision would go backward.")}}
+		Say: msg.Mark("List the old data on every host, as above, and choose the directory with the highest " +
+			"revision below this restore's `REVISION`. On that host, paste this to turn the directory into a " +
+			"backup, `/root/undo.db`. Then start over from step 1 with that file, which loses the writes since " +
+			"the restore. Don't just move the directories back, because the revision would go backward.")}}
 
 // RecoverObject copies one key from a backup into a running cluster.
 var RecoverObject = Recipe{ID: "recover-object", Title: msg.Mark("Recover one deleted object"),
