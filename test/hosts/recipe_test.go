@@ -66,13 +66,13 @@ func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
 		}
 		w := runScript(t, text)
 
-		// The recipe was followed on one node, and each has a certificate with its own name.
-		typed(t, w, "ssh n2")
-		typed(t, w, runbook.Join("connect").Text)
-		if got := typed(t, w, "etcdctl get /config/image"); !strings.Contains(got, "permission denied") {
-			t.Errorf("a certificate without a user gets:\n%s", got)
+		const asServer = "P=/etc/kubernetes/pki/etcd; export ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key\n"
+		if got := typed(t, w, asServer+runbook.Join("backup-user").Text); !strings.Contains(got, "gets no role") {
+			t.Errorf("with the server certificate, backup-user prints:\n%s", got)
 		}
-		typed(t, w, "exit")
+		if got := typed(t, w, "etcdctl get /config/image"); !strings.Contains(got, "permission denied") {
+			t.Errorf("the server certificate gets:\n%s", got)
+		}
 		got := typed(t, w, runbook.Join("check-api-server").Text)
 		if strings.Contains(got, "namespace/default") != (skipped == "") {
 			t.Errorf("without the step %q, kubectl prints:\n%s", skipped, got)

@@ -25,12 +25,14 @@ var EnableAuthentication = Recipe{ID: "enable-authentication", Title: msg.Mark("
 				"`read` where that is enough. Grants add up, and `etcdctl role revoke-permission` removes a wrong " +
 				"one.")},
 		{Host: everyHost, Block: "backup-user",
-			Say: msg.Mark("Backups and the other recipes need the `root` role, so grant it to the certificate that " +
-				"etcdctl uses on each host, and on any host that you add later. If a job that backs up, compacts or " +
-				"defragments has another certificate, repeat this with that one in `ETCDCTL_CERT`. Without " +
-				"`--client-cert-auth`, give those jobs `ETCDCTL_USER=root:PASSWORD` now instead. Don't choose a " +
-				"certificate that applications share. If any client uses the JSON gateway, don't choose etcd's own " +
-				"server certificate either, because the gateway connects with it.")},
+			Say: msg.Mark("Backups and the other recipes need the `root` role, so grant it to the client certificate " +
+				"that etcdctl uses on each host, and on any host that you add later. Don't choose one that " +
+				"applications share. This refuses etcd's server certificate, because the JSON gateway, which is on " +
+				"by default, connects with it and can let other clients use its role. If a scheduled job uses " +
+				"`server.crt`, switch it to a client certificate now, before you turn authentication on. If a job " +
+				"that backs up, compacts or defragments has its own certificate, repeat this with that one in " +
+				"`ETCDCTL_CERT` and `ETCDCTL_KEY`. Without `--client-cert-auth`, give those jobs " +
+				"`ETCDCTL_USER=root:PASSWORD` now instead.")},
 		{Host: anyHost, Block: "kubernetes-users", kubernetesOnly: true,
 			Say: msg.Mark("If Kubernetes uses this etcd, create users for the certificates of the API server and " +
 				"kubeadm, or the API will go down. They get the `root` role, because the API server compacts and " +

@@ -53,7 +53,7 @@ func TestRecipesCanBeRehearsed(t *testing.T) {
 		"force-new-cluster":     {"127.0.0.1:2379 is healthy"},
 		"restore":               {"10.0.0.13:2379 is healthy", "Deleted /var/lib/etcd-old-"},
 		"add-member":            {"promoted in cluster", "10.0.0.13:2379 is healthy"},
-		"enable-authentication": {"Authentication is on", "granted to user cp-3", "namespace/default"},
+		"enable-authentication": {"Authentication is on", "healthcheck-client created", "namespace/default"},
 	}
 	g := realGuide(t)
 	for _, r := range runbook.Recipes {

@@ -5,6 +5,7 @@ package runbook
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,13 +33,13 @@ func authenticationScenario(o *operator) {
 		o.nameCertificates()
 		o.expect(cp1, issueCertificate(apiServer, "/O=system:masters/CN=kube-apiserver-etcd-client"), true, "")
 		o.expect(cp1, issueCertificate(pki+"healthcheck-client", "/CN=kube-etcd-healthcheck-client/O=system:masters"),
-			true, "")
+			true, "") // Older versions of kubeadm add the organization.
 		o.forKubernetes().startAPIServer("--etcd-certfile="+apiServer+".crt", "--etcd-keyfile="+apiServer+".key")
 	}
 
 	o.follow(&runbook.EnableAuthentication, func(p *progress) {
 		p.createUsers()
-		p.paste("backup-user", "granted to user cp-", hosts...)
+		p.grantRootToEtcdctl()
 		p.paste("kubernetes-users", "granted to user kube-apiserver-etcd-client\n(?s).*healthcheck-client\n", cp1)
 		p.switchOn()
 		p.paste("check-api-server", "namespace/default", cp1)
@@ -59,6 +60,16 @@ func (p *progress) createUsers() {
 	p.typing("create-root", "granted to user root", "tulip", "tulip")
 	p.paste("user-values", "", cp1)
 	p.typing("create-user", "granted to user shop(?s).*prefix /config/", "fern", "fern")
+}
+
+// grantRootToEtcdctl compares only the first host's output with the guide's, because the others find the user there.
+func (p *progress) grantRootToEtcdctl() {
+	p.Helper()
+	const granted = "granted to user kube-etcd-healthcheck-client\n$"
+	p.paste("backup-user", granted, cp1)
+	for _, h := range hosts[1:] {
+		p.expect(h, runbook.Join("backup-user").Text, true, granted)
+	}
 }
 
 func (p *progress) switchOn() {
@@ -89,7 +100,13 @@ func (o *operator) expectAccessIsLimited() {
 	o.expect(cp1, "ETCDCTL_USER=shop:fern etcdctl put /config/replicas 3", true, "OK")
 	o.expect(cp1, "ETCDCTL_USER=shop:fern etcdctl put /billing/plan paid", false, "permission denied")
 	o.expect(cp1, withCertificate("stranger")+"etcdctl get /config/image", false, "permission denied")
+	for _, h := range hosts {
+		o.expect(h, "etcdctl user get "+h.name(), false, "user name not found")
+		o.expect(h, withServerCertificate+"etcdctl get /config/image", false, "permission denied")
+	}
 }
+
+const withServerCertificate = "ETCDCTL_CERT=" + pki + "server.crt ETCDCTL_KEY=" + pki + "server.key\n"
 
 // withCertificate returns lines after which etcdctl has only a new certificate with a common name.
 func withCertificate(name string) string {
@@ -113,7 +130,7 @@ func TestAuthenticationWithCertificates(t *testing.T) {
 		o.follow(runbook.EnableAuthentication.WithoutKubernetes(), func(p *progress) {
 			p.createUsers()
 			p.createCertificateUser()
-			p.paste("backup-user", "granted to user cp-", hosts...)
+			p.grantRootToEtcdctl()
 			p.switchOn()
 			p.paste("backup", "Snapshot saved", hosts...)
 		})
@@ -124,6 +141,39 @@ func TestAuthenticationWithCertificates(t *testing.T) {
 
 		o.undo("disable-authentication", &runbook.EnableAuthentication, cp1, answering("tulip"), "Disabled")
 		o.expect(cp1, withCertificate("stranger")+"etcdctl put /billing/plan free", true, "OK")
+	})
+}
+
+// etcd's JSON gateway connects with the server certificate, so other clients could use any role that its name has.
+func TestAuthenticationRefusesTheServerCertificate(t *testing.T) {
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o, grant := newOperator(t, c), runbook.Join("backup-user").Text
+		o.nameCertificates()
+
+		// As with a configuration file, the command line of cp-2 doesn't say where its certificate is.
+		o.stop(cp2)
+		args := slices.DeleteFunc(etcdCommand(cp2), func(s string) bool { return strings.HasPrefix(s, "--cert-file") })
+		c.running[cp2] = c.background(cp2, append([]string{"env", "ETCD_CERT_FILE=" + pki + "server.crt"}, args...)...)
+		o.awaitHealth()
+
+		for _, h := range []host{cp1, cp2} {
+			refusal := "^" + h.name() + " is the name in etcd's server certificate(?s).*Set ETCDCTL_CERT"
+			o.expect(h, withServerCertificate+grant, false, refusal)
+			o.expect(h, withCertificate(h.name())+grant, false, refusal)
+		}
+		// If the block can't tell what etcd serves, it must not assume that the names differ.
+		o.expect(cp2, strings.Replace(grant, "127.0.0.1:2379", "127.0.0.1:2378", 1), false, "Cannot read")
+		o.expect(cp1, "etcdctl user list", true, "^$")
+
+		// Step 4 creates such a user for an application that has borrowed the server certificate.
+		o.expect(cp1, ordersValues+"APP_USER=cp-1\n"+runbook.Join("create-user").Text, true, "granted to user cp-1")
+		o.expect(cp1, grant, false, "^cp-1 is a user, but also")
+		o.expect(cp1, "etcdctl user delete cp-1", true, "deleted")
+
+		// A server certificate needs no common name.
+		o.expect(cp2, issueCertificate(pki+"server", "/O=etcd")+" -addext subjectAltName=IP:127.0.0.1,IP:"+cp2.address(),
+			true, "")
+		o.expect(cp2, grant, true, "granted")
 	})
 }
 

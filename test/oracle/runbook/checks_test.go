@@ -89,7 +89,7 @@ func TestChecksOfTheHost(t *testing.T) {
 		o.check(cp1, "auth", `(?s)Authentication Status: false.*User: web`)
 		o.watch("watch-keys", "etcdctl put /registry/pods/default/web running", "/registry/pods/default/web\r\n")
 
-		o.variables[cp1] = "FILE=$ETCDCTL_CERT\n"
+		o.variables[cp1] = "FILE=" + pki + "server.crt\n"
 		o.check(cp1, "plain/certificate", `(?s)notAfter=.*IP Address:10.0.0.11`)
 		o.stop(cp1)
 		o.start(cp1, "--listen-client-urls=http://127.0.0.1:2379")

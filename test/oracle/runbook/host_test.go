@@ -89,7 +89,9 @@ const certificates = `cd /etc/kubernetes/pki/etcd
 new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
 $new -subj /CN=etcd-ca -keyout ca.key -out ca.crt
 $new -subj /CN=etcd -keyout server.key -out server.crt -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE \
-	-addext subjectAltName=DNS:localhost,IP:127.0.0.1,IP:10.0.0.11,IP:10.0.0.12,IP:10.0.0.13`
+	-addext subjectAltName=DNS:localhost,IP:127.0.0.1,IP:10.0.0.11,IP:10.0.0.12,IP:10.0.0.13
+$new -subj /CN=kube-etcd-healthcheck-client -keyout healthcheck-client.key -out healthcheck-client.crt \
+	-CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=clientAuth`
 
 // newNetwork returns a switch and the hosts that are connected to it.
 func newNetwork(t *testing.T, directories string) (hub *namespaces, machines map[host]*namespaces) {

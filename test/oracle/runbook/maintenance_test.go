@@ -68,19 +68,21 @@ func TestUpgrade(t *testing.T) {
 	o.expect(cp1, "etcd --data-dir /var/lib/etcd", false, `3\.7\.0\S* is not supported`)
 }
 
-// reissue gives some hosts a certificate that expires at the start of a year.
+// reissue gives some hosts server and client certificates that expire at the start of a year.
 func (c *realCluster) reissue(year int, on ...host) {
 	c.t.Helper()
 	for _, h := range on {
 		pki := c.machines[h].file("/etc/kubernetes/pki/etcd/")
 		ca, err := tls.LoadX509KeyPair(pki+"ca.crt", pki+"ca.key")
 		must(c.t, err)
-		old, err := tls.LoadX509KeyPair(pki+"server.crt", pki+"server.key")
-		must(c.t, err)
-		old.Leaf.NotBefore, old.Leaf.NotAfter = time.Unix(0, 0), time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC)
-		der, err := x509.CreateCertificate(rand.Reader, old.Leaf, ca.Leaf, old.Leaf.PublicKey, ca.PrivateKey)
-		must(c.t, err)
-		must(c.t, os.WriteFile(pki+"server.crt", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600))
+		for _, path := range []string{pki + "server", pki + "healthcheck-client"} {
+			old, err := tls.LoadX509KeyPair(path+".crt", path+".key")
+			must(c.t, err)
+			old.Leaf.NotBefore, old.Leaf.NotAfter = time.Unix(0, 0), time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC)
+			der, err := x509.CreateCertificate(rand.Reader, old.Leaf, ca.Leaf, old.Leaf.PublicKey, ca.PrivateKey)
+			must(c.t, err)
+			must(c.t, os.WriteFile(path+".crt", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600))
+		}
 	}
 }
 

@@ -75,13 +75,17 @@ func (c *realCluster) background(h host, args ...string) *exec.Cmd {
 
 func (c *realCluster) start(h host, flags ...string) {
 	c.t.Helper()
+	c.running[h] = c.background(h, append(etcdCommand(h), flags...)...)
+}
+
+func etcdCommand(h host) []string {
 	args := append([]string{"etcd", "--listen-metrics-urls=http://127.0.0.1:2381"}, memberFlags(h)...)
 	args = append(args, "--bcrypt-cost=4") // On a busy machine, a login at the default cost outlasts the dial timeout.
 	for _, side := range []string{"--", "--peer-"} {
 		args = append(args, side+"client-cert-auth", side+"trusted-ca-file="+pki+"ca.crt",
 			side+"cert-file="+pki+"server.crt", side+"key-file="+pki+"server.key")
 	}
-	c.running[h] = c.background(h, append(args, flags...)...)
+	return args
 }
 
 func (c *realCluster) signal(h host, name string) {
