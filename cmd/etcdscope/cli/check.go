@@ -27,6 +27,7 @@ type checkedFile struct {
 	Notes   []string       `json:"notes,omitempty"`
 	Blocks  []checkedBlock `json:"blocks"`
 	Omitted []omittedBlock `json:"omitted,omitempty"`
+	Ending  string         `json:"ending,omitempty"`
 }
 
 // omittedBlock is neither run nor compared, although it looks as though it should be.
@@ -190,6 +191,7 @@ func (file *checkedFile) check(o checkOptions, s Streams) error {
 	}
 	if len(file.Blocks) > 0 { // Otherwise nothing depends on how the cluster was started.
 		file.Notes = msg.Strings(p.Start.Notes)
+		file.Ending = session.Ending().String()
 	}
 	return nil
 }

@@ -30,6 +30,9 @@ func (file *checkedFile) print(w io.Writer, verbose, strict bool) {
 	for _, omitted := range file.Omitted {
 		fmt.Fprintf(&out, "%s:%d: left out\n    %s\n", file.File, omitted.Line, omitted.Reason)
 	}
+	if file.Ending != "" {
+		fmt.Fprintf(&out, "%s: note: %s\n", file.File, file.Ending)
+	}
 
 	fmt.Fprintf(&out, "%s: %s\n", file.File, file.summary())
 	switch unchecked := file.unchecked(); {
@@ -121,7 +124,7 @@ func printIndented(out *strings.Builder, label, text string) {
 
 func (file *checkedFile) summary() string {
 	if len(file.Blocks) == 0 {
-		return "no code block uses etcd"
+		return "no code block calls etcd or its tools, so nothing was checked"
 	}
 	var counts []string
 	for _, status := range []tutorial.Status{tutorial.Ran, tutorial.Failed, tutorial.Differs, tutorial.NotSimulated,

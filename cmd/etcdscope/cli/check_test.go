@@ -90,7 +90,7 @@ func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
 		"```\netcdctl put <key> b\n```":                                          "guess: In place of <key>",
 		"```\nsudo apt install etcd\netcdctl put a b\n```":                       "-:2: skipped: sudo apt install etcd",
 		"```\netcdctl make-mirror b:2379\n```":                                   "not simulated",
-		"```\n$ etcdctl get a\na\nb\n```":                                        "guess: The page reads keys that it never writes",
+		"```\n$ etcdctl get a\na\nb\n```":                                        "guess: The page reads keys",
 		"```\netcdctl --endpoints db:2379 get a\n```":                            "guess: Using n1 for db:2379",
 		"```\nprepare\netcdctl get a\n```":                                       "skipped: prepare",
 		"```\netcdctl get a\n```\nYou get:\n```\na\n```":                         "This may be output",
@@ -128,6 +128,19 @@ func TestThePlanNamesItsRules(t *testing.T) {
 		"needs a value: <key>\n    keeps running", "-:5: not simulated [own-cluster]: ", "counts only if it fails"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("want %q in:\n%s", want, out)
+		}
+	}
+}
+
+func TestCheckSaysWhatThePageLeavesDown(t *testing.T) {
+	for commands, want := range map[string]string{
+		"ssh n2 systemctl stop etcd":               "these members are not running: n2\n",
+		"mv /etc/kubernetes/manifests/etcd.yaml .": "At the end of the page, etcd is not running\n",
+		"echo done": "",
+	} {
+		code, out, _ := terminal("```\netcdctl version\n"+commands+"\n```", "check", "-")
+		if code != ok || !strings.Contains(out, want) || want == "" && strings.Contains(out, "At the end") {
+			t.Errorf("exit code %d, want %q in:\n%s", code, want, out)
 		}
 	}
 }

@@ -24,7 +24,8 @@ func (c *liveCluster) startScript() <-chan struct{} {
 			c.notices.add(fmt.Sprintf("%s:%d:%d: %v", name, failure.Pos.Line, failure.Pos.Col, failure))
 			c.repairAfter(failure)
 		} else if err != nil && name != "" {
-			c.notices.add(name + ": the cluster stopped before the script had finished, so some of its lines never ran")
+			c.notices.add("Warning: the cluster stopped before " + name + " had finished, so some of its lines never ran. " +
+				"To make that a failure, end the script with an expect")
 		}
 	}()
 	return ended

@@ -24,7 +24,8 @@ var helps = map[string]helptext.Command{
 	"cluster": {
 		Operands: "[SETTING=VALUE...] [-- COMMAND]",
 		About: "Runs a simulated cluster in real time, with a port for each member. With a COMMAND, it runs that " +
-			"against the cluster and returns its exit code.",
+			"against the cluster and returns its exit code, or 1 if a line of the script fails or an expect " +
+			"is never reached.",
 		Note: "A script starts at once, so its faults can be over before go test has even compiled. Time them with " +
 			"run instead of at, and wait for the program's first request by beginning with:\n" + waitForProgram,
 		Examples: []string{"etcdscope cluster --open members=5",

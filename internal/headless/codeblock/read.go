@@ -272,6 +272,9 @@ func (r *reader) readCommand(first string) {
 	end := c.outline.End
 	if comment := strings.Trim(c.Text[end:], "# \t\n"); comment != "" && !c.outline.Unfinished {
 		c.Comments = append(c.Comments, comment)
+		if result, hasArrow := strings.CutPrefix(comment, "=> "); hasArrow {
+			c.Output = []string{result}
+		}
 		c.Syntax = Parse(c.Text[:end])
 	}
 	isAliased := usesAlias(c.Text, r.aliases) && c.First().At(1) == "txn" && !c.First().Reads

@@ -31,6 +31,7 @@ var blocks = map[string]struct{ text, want string }{
 	"output in comments": {"etcdctl put tea green\n# OK", "etcdctl put tea green\n=> OK"},
 	"output under a heading": {"etcdctl get a\n# Output:\n# a\n# 2\netcdctl del a\n# => 1",
 		"etcdctl get a\n=> a\n=> 2\netcdctl del a\n=> 1"},
+	"output after an arrow": {"etcdctl del a # => 1", "etcdctl del a\n=> 1"},
 	"output with prompts": {"$ etcdctl put a b\n$ OK\n$ etcdctl get a\n$ a\n$ b",
 		"etcdctl put a b\n=> OK\netcdctl get a\n=> a\n=> b"},
 	"continuation":    {"$ etcdctl put \\\n>   tea green\nOK", "etcdctl put \\\n  tea green\n=> OK"},

@@ -122,6 +122,8 @@ var valueFlags = map[string]string{
 	"kubectl": " -n --namespace -o --output -l --selector -f --filename -c --container --kubeconfig --context ",
 	"ssh":     " -i -o -p -l -F -J ",
 	"scp":     " -i -o -P -F -J ",
+	"docker":  " -e --env -u --user -w --workdir ",
+	"podman":  " -e --env -u --user -w --workdir ",
 	"mkdir":   " -m ",
 	"timeout": " -s -k ",
 }

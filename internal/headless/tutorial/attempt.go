@@ -142,7 +142,8 @@ func (a *Attempt) followErrexit(r *Result) {
 func (s *Session) begin(a *Attempt, step *plan.Step) *Result {
 	s.results++
 	r := &Result{ID: s.results, Step: step, Text: step.Syntax.Text, Replacements: slices.Clone(step.Replacements),
-		state: Working, block: a, doubtful: s.doubtful && a.Block != Terminal, afterGap: a.lacking}
+		state: Working, block: a, doubtful: s.doubtful && a.Block != Terminal, afterGap: a.lacking,
+		errexit: a.errexit}
 	a.Results = append(a.Results, r)
 	if a.Block != Setup {
 		s.History = append(s.History[max(len(s.History)-maxHistory+1, 0):], r)

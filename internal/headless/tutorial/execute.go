@@ -61,7 +61,7 @@ func (s *Session) execute(r *Result) {
 // settle gives the cluster time to react to a command, and notes if that has started an etcd that did not stay up.
 func (s *Session) settle(r *Result, before []uint32) {
 	editsPod := s.isKubeadm() && strings.Contains(r.Text, "manifests") && !r.Step.OnlyLooks()
-	if slices.Equal(s.incarnations(), before) && !editsPod {
+	if slices.Equal(s.incarnations(), before) && !editsPod && !r.Step.StartsUnit() {
 		s.wait(betweenCommands, nil)
 		return
 	}
@@ -70,6 +70,12 @@ func (s *Session) settle(r *Result, before []uint32) {
 	for i, m := range s.world().Members() {
 		wasStarted := i >= len(before) || m.Incarnation() != before[i]
 		r.serverDied = r.serverDied || r.Step.StartsUnit() && wasStarted && m.Incarnation() > 0 && !m.Up()
+	}
+	// A ready cluster's member can exit without having started, as a removed one does.
+	calls := r.Step.Calls
+	startsOne := len(calls) == 1 && calls[0].Has("start") && r.Step.StartsUnit() && r.Step.Method == plan.Shell
+	if !s.hasHosts() && startsOne {
+		r.serverDied = r.serverDied || !s.succeeds(plan.ReplaceWord(r.Text, "start", "is-active"))
 	}
 }
 

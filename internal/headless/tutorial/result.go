@@ -22,6 +22,7 @@ type Result struct {
 	repeated     []string      // those of the shell's that an earlier command has had too
 	doubtful     bool          // an earlier command was not simulated, and might have changed the cluster
 	afterGap     bool          // that command is in the same block
+	errexit      bool          // set -e is in effect
 	expiredLease string        // that the page has granted, and this command may need
 	context      compare.Context
 

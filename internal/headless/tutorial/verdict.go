@@ -104,9 +104,14 @@ func (r *Result) outcome() Verdict {
 		v := r.compared(false)
 		v.Remarks = []plan.Remark{{Kind: plan.Note, Text: msg.New("grep found no match")}}
 		return v
+	case r.skippedRest():
+		v := r.compared(false)
+		v.Remarks = []plan.Remark{{Kind: plan.Guess,
+			Text: msg.New("It ended with exit code 1, which was taken for its grep finding no match")}}
+		return v
 	case r.Exit != 0 || !problem.IsZero():
 		return r.outcomeOfFailure(problem)
-	case r.serverDied && !plan.ShowsError(r.Step.Shown):
+	case r.serverDied && !plan.ShowsError(r.Step.Shown) && r.Step.Unproven.IsZero(): // It has the page's configuration.
 		return Verdict{Status: Failed, Why: msg.New("etcd exited right after it was started. To see why, run: " +
 			"journalctl -u etcd")}
 	case r.Step.Failure == plan.Required, r.showsExit():
@@ -131,7 +136,8 @@ func (r *Result) outcomeOfFailure(problem msg.Text) Verdict {
 	case r.isShownToFail():
 		return r.compared(false)
 	case shown == nil && r.Step.Failure == plan.Required && !isMisuse:
-		return Verdict{Status: Ran}
+		return Verdict{Status: Ran, Remarks: []plan.Remark{{Kind: plan.Note,
+			Text: msg.New("It failed, as the page says, with: %v", r.Reason(Verdict{}))}}}
 	case shown == nil && r.Step.Failure == plan.Possible && !isMisuse:
 		return Verdict{Status: Ran, Remarks: []plan.Remark{{Kind: plan.Guess, Rule: "failure",
 			Text: msg.New("A comment next to this speaks of an error, so its failure was accepted")}}}
@@ -204,17 +210,34 @@ func namesSubcommand(c codeblock.Call) bool {
 	return isTool && len(c.Operands()) > 1 && !c.Has("help", "-h", "--help")
 }
 
-// foundNothing reports whether a command has ended with 1 only because its grep had no match.
+func isGrep(c codeblock.Call) bool { return c.Is("grep") || c.Is("egrep") }
+
+// foundNothing reports whether a command has ended with 1 only because its grep had no match. That is an answer, unless
+// the exit code is what the command is for, as with grep -q or under set -e.
 func (r *Result) foundNothing() bool {
 	calls := r.Step.Calls
-	if r.Exit != 1 || len(r.Output) > 0 || len(calls) == 0 {
+	if r.Exit != 1 || len(r.Output) > 0 || len(calls) == 0 || r.errexit {
 		return false
 	}
 	isPipeline := !slices.ContainsFunc(calls[:len(calls)-1], func(c codeblock.Call) bool {
 		return c.Silenced || !c.Piped && !c.Substituted
 	})
 	last := calls[len(calls)-1]
-	return isPipeline && (last.Is("grep") || last.Is("egrep"))
+	isQuiet := slices.ContainsFunc(last.Words, func(w codeblock.Word) bool { return quietFlag().MatchString(w.Text) })
+	return isPipeline && isGrep(last) && !isQuiet
+}
+
+var quietFlag = lazy.Regexp(`^(?:-[A-Za-z]*q[A-Za-z]*|--quiet)$`)
+
+// skippedRest reports whether a grep has kept the rest of its line from running, as in: grep -q NOSPACE && disarm.
+func (r *Result) skippedRest() bool {
+	calls := r.Step.Calls
+	if r.Exit != 1 || len(r.Output) > 0 || len(calls) == 0 {
+		return false
+	}
+	guards := func(c codeblock.Call) bool { return isGrep(c) && !c.Piped && !c.Substituted }
+	isSilenced := slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Silenced })
+	return slices.ContainsFunc(calls[:len(calls)-1], guards) && !isSilenced
 }
 
 // mergesHosts reports whether ssh has taken several hosts for the same machine.

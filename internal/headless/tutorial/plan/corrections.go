@@ -136,6 +136,18 @@ func (p *Planner) checkSimulatorFlags(s *Step) {
 	}
 }
 
+var unsuitableType = lazy.Regexp(`(?m)^Type=(?:forking|oneshot|dbus)\b`)
+
+// checkUnitType is for the types that the simulator starts like any other.
+func (p *Planner) checkUnitType(s *Step) {
+	for _, c := range s.Calls {
+		_, text := c.WrittenFile()
+		if setting := unsuitableType().FindString(text); setting != "" && unitFlags(text) != nil {
+			s.remark(Correction, msg.New("A real systemd would not finish starting etcd with %s. Use Type=notify", setting))
+		}
+	}
+}
+
 // useSynonyms rewrites a command into an equivalent that the shell has.
 func (p *Planner) useSynonyms(s *Step) {
 	if alias := asAlias(s.Syntax); alias != "" {

@@ -31,6 +31,7 @@ var rules = []rule{
 	{"sudo", anywhere, (*Planner).checkSudo},
 	{"scheme", inBlock, (*Planner).checkScheme},
 	{"simulator-flag", Published, (*Planner).checkSimulatorFlags},
+	{"unit-type", inBlock, (*Planner).checkUnitType},
 	{"synonym", inBlock | Setup, (*Planner).useSynonyms},
 	{"ellipsis", inBlock | Typed, (*Planner).repeatConnection},
 

@@ -12,7 +12,7 @@ import (
 // Which command a page's output belongs to, when it is not right below that. Where we cannot tell, the report says that
 // the output was not compared.
 
-var introducesOutput = lazy.Regexp(`(?i)output|result|respon|returns|prints|should see|will see|输出|结果|返回`)
+var introducesOutput = lazy.Regexp(`(?i)output|result|expected|respon|returns|prints|should see|will see|输出|结果|返回`)
 
 // outputLanguages are those that authors give a block of output. Any other block is a program or a file.
 var outputLanguages = strings.Fields("bash console json jsonc log none out output plain plaintext sh shell " +

@@ -73,13 +73,28 @@ func (p *Planner) enterContainer(s *Step, words codeblock.Words) {
 		if previous := words.At(i - 1); previous == "-e" || previous == "--env" {
 			variables = append(variables, asAssignment(s.Syntax.Source(w)))
 		}
-		if name := misspells(w.Text, p.progress.containers); name != "" && words.At(1) == "exec" {
-			s.remark(Correction, msg.New("The page has started the container %s, and not %s", name, w.Text))
-		}
+	}
+	if words.At(1) == "exec" {
+		p.checkContainer(s, words.Operands().At(1))
 	}
 	text := s.Syntax.Text
 	p.rewrite(s, text[:words[0].Start]+strings.Join(append(variables, text[inner[0].Start:]), " "))
 	s.remark(Guess, msg.New("Docker is not simulated, so this runs on the host"))
+}
+
+var containerName = lazy.Regexp(`^[a-z][\w.-]*$`)
+
+// checkContainer reports a name that the page has given to none of its containers.
+func (p *Planner) checkContainer(s *Step, name string) {
+	started := p.progress.containers
+	isPlain := func(other string) bool { return containerName().MatchString(other) }
+	names := func(words codeblock.Words) bool { return isDocker(words) && words.Flag("--name") == name }
+	// A container without a name, or with a variable for one, might be this one. So might an ID.
+	isOpen := slices.ContainsFunc(started, func(other string) bool { return !isPlain(other) }) || len(started) == 0 ||
+		!isPlain(name) || LongID().MatchString(name)
+	if !isOpen && !p.plan.page.hasWritten(names) {
+		s.remark(Correction, msg.New("The page has started the container %s, and not %s", strings.Join(started, ", "), name))
+	}
 }
 
 // controlServers stops or starts the servers that the page has given names.
