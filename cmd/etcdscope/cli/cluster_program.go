@@ -13,12 +13,15 @@ import (
 	"github.com/etcdscope/etcdscope/cmd/internal/proctree"
 )
 
+// hangUp is SIGHUP, which package syscall does not name under js/wasm.
+const hangUp = syscall.Signal(1)
+
 // stopSignals returns the signals that end a cluster and its program.
 func stopSignals() []os.Signal {
-	if signal.Ignored(syscall.SIGHUP) { // Asking for it would defeat nohup.
+	if signal.Ignored(hangUp) { // Asking for it would defeat nohup.
 		return []os.Signal{os.Interrupt, syscall.SIGTERM}
 	}
-	return []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP}
+	return []os.Signal{os.Interrupt, syscall.SIGTERM, hangUp}
 }
 
 // childGrace is how long a signaled program's children may outlive it.
