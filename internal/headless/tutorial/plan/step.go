@@ -38,7 +38,7 @@ type Step struct {
 	Unproven msg.Text
 }
 
-// Origin is who has written a command.
+// Origin says where a command comes from.
 type Origin uint8
 
 // The origins. They can be combined.
