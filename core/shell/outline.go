@@ -23,10 +23,14 @@ type Span struct{ Start, End int }
 type Call struct {
 	Words        []Word // with the assignments before its program
 	Redirections []Redirection
-	Function     string // whose definition it is in, or ""
+	Place
+}
 
-	Substituted bool // it is in $(…)
-	Piped       bool // another command reads its output
+// Place is what the text around a call means for it.
+type Place struct {
+	Function    string // whose definition it is in, or ""
+	Substituted bool   // it is in $(…)
+	Piped       bool   // another command reads its output
 	Background  bool
 	Tested      bool // the text goes on if it fails, as after if or before ||
 	InLoop      bool
@@ -145,9 +149,9 @@ func isAlwaysTrue(condition []item) bool {
 
 // addWord adds the commands that a word substitutes, and returns the word.
 func (o *Outline) addWord(span Span, w word, context Call) Word {
-	inner := Call{Substituted: true, Tested: context.Tested, InLoop: context.InLoop, Function: context.Function}
+	inner := Place{Substituted: true, Tested: context.Tested, InLoop: context.InLoop, Function: context.Function}
 	for _, p := range w {
-		o.addItems(p.items, inner)
+		o.addItems(p.items, Call{Place: inner})
 	}
 	return Word{span, partsOf(w)}
 }

@@ -24,13 +24,7 @@ type Call struct {
 	Document Word   // the here-document that it reads
 	Reads    bool   // its standard input is redirected
 	Silenced bool   // so is its standard error
-	Function string // whose definition it is in, or ""
-
-	Substituted bool // it is in $(…)
-	Piped       bool // another command reads its output
-	Background  bool
-	Tested      bool // the text goes on if it fails, as after if or before ||
-	InLoop      bool
+	shell.Place
 }
 
 // Loop is the head of a loop.
@@ -64,8 +58,7 @@ func Parse(text string) *Syntax {
 }
 
 func newCall(from shell.Call) Call {
-	c := Call{Words: newWords(from.Words), Function: from.Function, Substituted: from.Substituted, Piped: from.Piped,
-		Background: from.Background, Tested: from.Tested, InLoop: from.InLoop}
+	c := Call{Words: newWords(from.Words), Place: from.Place}
 	for _, r := range from.Redirections {
 		switch {
 		case r.Descriptor == 1 && r.Operator != ">&":
