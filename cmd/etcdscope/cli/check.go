@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
@@ -55,6 +56,8 @@ type checkedCommand struct {
 	Expected string          `json:"expected,omitempty"`
 	Notes    []string        `json:"notes,omitempty"`
 	Guesses  []string        `json:"guesses,omitempty"` // those of the notes that -strict counts
+
+	before string // the output of the earlier commands that Expected may include
 }
 
 // checkOptions are the flags that apply to each file.
@@ -113,6 +116,12 @@ func checkTutorials(args []string, s Streams) int {
 		if exhausted { // Its run still has the memory.
 			break
 		}
+	}
+
+	hasBlocks := func(file checkedFile) bool { return len(file.Blocks) > 0 }
+	if *strict && code == ok && !slices.ContainsFunc(report.Files, hasBlocks) {
+		_, _ = fmt.Fprintln(s.Err, "etcdscope: no block was run, which -strict does not allow")
+		code, passed = bad, 0
 	}
 
 	if !*asJSON && len(files) > 1 {
@@ -220,6 +229,7 @@ func commandReport(blockLine int, r *tutorial.Result) checkedCommand {
 	}
 	if r.Step.Shown != nil {
 		c.Expected = strings.Join(r.Step.Shown, "\n") + "\n"
+		c.before = r.PrintedBefore()
 	}
 	if c.Status != tutorial.Ran && c.Status != tutorial.Differs {
 		c.Reason = r.Reason(v).String()

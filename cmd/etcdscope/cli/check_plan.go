@@ -78,7 +78,7 @@ func stepDetails(step *plan.Step) (lines []string) {
 	if step.Shown != nil {
 		lines = append(lines, "its output is compared")
 	}
-	if step.Endless {
+	if step.Endless && !step.Interrupted {
 		lines = append(lines, "keeps running")
 	}
 	if !step.Unproven.IsZero() {

@@ -82,6 +82,9 @@ func (c *checkedCommand) print(out *strings.Builder, file string, verbose bool) 
 	}
 	if c.Status == tutorial.Differs {
 		printIndented(out, "the page shows:", c.Expected)
+		if c.before != "" {
+			printIndented(out, "the commands before it printed:", c.before)
+		}
 	}
 	if c.Status == tutorial.Differs || verbose && (c.Status == tutorial.Ran || c.Output != "") {
 		printIndented(out, "it printed:", c.Output)
@@ -123,6 +126,9 @@ func printIndented(out *strings.Builder, label, text string) {
 }
 
 func (file *checkedFile) summary() string {
+	if len(file.Blocks) == 0 && len(file.Omitted) > 0 {
+		return "every block was left out, so nothing was checked"
+	}
 	if len(file.Blocks) == 0 {
 		return "no code block calls etcd or its tools, so nothing was checked"
 	}

@@ -85,7 +85,13 @@ func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
 		"```\n$ etcdctl put a b\nOK\n```": "",
 		"```\n$ etcdctl lease grant 9\nlease 694d77aa9e38260f granted with TTL(9s)\n" +
 			"$ etcdctl lease revoke 694d77aa9e38260f\n```": "",
-		"<div data-etcd-skip>\n\n```\netcdctl get\n```\n</div>": "",
+		"<div data-etcd-skip>\n\n```\netcdctl get\n```\n</div>\n\n```\netcdctl get a\n```": "",
+
+		"<div data-etcd-skip>\n\n```\netcdctl get\n```\n</div>": "every block was left out",
+		"No code.": "nothing was checked",
+		"```\netcdctl get a\n```\nNow:\n```\nEtcdctl get a\n```":                                 "-:6: left out",
+		"```\netcdctl put a b\n```\n```\nOK\n```\nThe log's output:\n```\nb\n```":                "-:9: left out",
+		"```\netcdctl watch a &\netcdctl watch b &\n```\n```go\nput()\n```\n```\nPUT\nc\n1\n```": "-:9: left out",
 
 		"```\netcdctl put <key> b\n```":                                          "guess: In place of <key>",
 		"```\nsudo apt install etcd\netcdctl put a b\n```":                       "-:2: skipped: sudo apt install etcd",
@@ -106,6 +112,14 @@ func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
 		if code != ok || (strict == ok) != (admission == "") || !strings.Contains(out, admission) {
 			t.Errorf("%q: exit code %d, and %d with -strict. Want %q in:\n%s", page, code, strict, admission, out)
 		}
+	}
+}
+
+func TestCheckPrintsAllOutputOfABlockThatDiffers(t *testing.T) {
+	code, out, _ := terminal("```\netcdctl put a b\netcdctl del a\n```\n```\nOK\n2\n```", "check", "-")
+	want := "    the commands before it printed:\n      OK\n    it printed:\n      1\n"
+	if code != bad || !strings.Contains(out, want) {
+		t.Errorf("exit code %d, want %q in:\n%s", code, want, out)
 	}
 }
 

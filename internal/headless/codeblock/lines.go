@@ -150,7 +150,10 @@ func dedent(lines []string) []string {
 func HasToolCall(text string) bool {
 	for line := range strings.Lines(text) {
 		command, hasPrompt := cutPrompt(line, false)
-		program, _, _ := strings.Cut(command, " ")
+		program, arguments, _ := strings.Cut(strings.TrimSpace(command), " ")
+		if !strings.Contains(program, "=") {
+			command = strings.ToLower(program) + " " + arguments // An editor may have capitalized the line.
+		}
 		if len(command) <= MaxBytes && callsEtcd(strings.TrimSpace(command)) || hasPrompt && IsMisspelled(program) {
 			return true
 		}

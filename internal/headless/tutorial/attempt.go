@@ -92,6 +92,7 @@ func (s *Session) runBlock(a *Attempt) {
 }
 
 func (s *Session) executeAll(a *Attempt, steps []*plan.Step, host string) {
+	var sharing []*Result
 	for _, step := range steps {
 		if s.aborted {
 			return
@@ -101,6 +102,11 @@ func (s *Session) executeAll(a *Attempt, steps []*plan.Step, host string) {
 		}
 		r := s.begin(a, step)
 		r.Host = host
+		if step.Shared != nil {
+			sharing = append(sharing, r)
+		} else {
+			r.earlier, sharing = sharing, nil
+		}
 		if a.halted {
 			r.end(Skipped, msg.New("An earlier command has failed, and the block has set -e"))
 		} else {

@@ -56,6 +56,9 @@ func (s *Session) execute(r *Result) {
 	}
 	s.values.learn(r, s.members())
 	s.settle(r, before)
+	if r.Step.Interrupted {
+		s.stopAndWait(r)
+	}
 }
 
 // settle gives the cluster time to react to a command, and notes if that has started an etcd that did not stay up.

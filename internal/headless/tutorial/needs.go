@@ -57,7 +57,9 @@ func (s *Session) provideFile(r *Result, need plan.Need, file string) {
 
 	switch need.Kind {
 	case plan.Directory:
-		if s.quietly("mkdir -p " + quoted) {
+		if need.Text != "" { // A ready cluster's shell would not mind that it is missing.
+			r.remark(plan.Correction, msg.New("The page has created %s, and not %s", need.Text, file))
+		} else if s.quietly("mkdir -p " + quoted) {
 			r.guess(msg.New("The page assumes that this directory exists, so it was created: %s", file))
 		}
 	case plan.File:

@@ -54,7 +54,7 @@ func (s *Session) overhear(r *Result, text string) {
 // findOwnIDs notes the leases and members in some output, while they still exist.
 func (s *Session) findOwnIDs(r *Result, text string) {
 	const maxIDs = 100
-	if r.Step.Shown == nil {
+	if r.Step.Shown == nil && r.Step.Shared == nil {
 		return
 	}
 	for _, id := range plan.LongID().FindAllString(text, maxIDs) {

@@ -25,6 +25,7 @@ type Result struct {
 	errexit      bool          // set -e is in effect
 	expiredLease string        // that the page has granted, and this command may need
 	context      compare.Context
+	earlier      []*Result // the commands before it whose output the page may show together with its own
 
 	// What it did.
 	Output     []compare.Piece
@@ -111,6 +112,14 @@ func (r *Result) IsServer() bool {
 
 // IsRunning reports whether the command goes on in the background.
 func (r *Result) IsRunning() bool { return r.state == Running }
+
+// WaitsForLock reports whether the command is etcdctl lock, and is still in line. A holder prints its key.
+func (r *Result) WaitsForLock() bool {
+	calls := r.Step.Calls
+	printsKey := len(calls) == 1 && calls[0].Is("etcdctl", "lock") && plan.IsSubscription(calls[0].Words) &&
+		calls[0].Writes == ""
+	return r.IsRunning() && !r.unanswered && r.Output == nil && (printsKey || r.Step.Queued)
+}
 
 // Streams returns the output, with neighboring pieces of one stream joined.
 func (r *Result) Streams() []compare.Piece { return compare.Join(r.Output) }

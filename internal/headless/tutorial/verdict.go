@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// Comparing a result with what its step expects. Nothing in this file changes either.
+// Judging a result by what its step expects. Nothing in this file changes either.
 
 // Status is how a command has turned out so far. The values appear in the JSON of `etcdscope check`.
 type Status string
@@ -165,7 +165,8 @@ func (r *Result) isShownToFail() bool {
 	if errors == nil { // They may have been sent to standard output.
 		return plan.ShowsError(r.Step.Shown) || r.Exit == 0 && r.Step.Shown != nil
 	}
-	return slices.ContainsFunc(errors, func(line string) bool { return compare.Shows(r.Step.Shown, line, r.context) })
+	shown := slices.Concat(r.Step.Shown, r.Step.Shared)
+	return slices.ContainsFunc(errors, func(line string) bool { return compare.Shows(shown, line, r.context) })
 }
 
 func (r *Result) showsExit() bool {
@@ -271,24 +272,12 @@ func (r *Result) outcomeWhileRunning() Verdict {
 	case !r.problem().IsZero() && !r.outlivedBlock && !r.isShownToFail():
 		return Verdict{Status: Failed, Why: r.problem()}
 	}
-	return r.compared(true)
-}
-
-func (r *Result) compared(running bool) Verdict {
-	context := r.context
-	context.Running = running
-	switch shown := r.Step.Shown; {
-	case shown == nil && r.Step.Silent && r.linesOf(false) != nil:
-		return Verdict{Status: Ran, Remarks: []plan.Remark{{Kind: plan.Guess, Rule: "output",
-			Text: msg.New("The page shows no output for this, but it printed some. Show that, or write ... for it")}}}
-	case shown == nil:
-	case r.Clipped || max(r.lines, len(shown)) > compare.MaxLines:
-		return Verdict{Status: NotSimulated, Unproven: true, Why: msg.New("The output was not compared, because it has "+
-			"more than %d lines or %d KiB", compare.MaxLines, MaxOutputBytes>>10)}
-	case !compare.Matches(shown, r.Output, context):
-		return Verdict{Status: Differs}
+	v := r.compared(true)
+	if r.Step.Queued && r.state == Running {
+		v.Remarks = append(v.Remarks, plan.Remark{Kind: plan.Guess, Rule: "duration",
+			Text: msg.New("This was still waiting for the lock at the end of the page, so its command never ran")})
 	}
-	return Verdict{Status: Ran}
+	return v
 }
 
 // isRefusal reports whether the simulator is speaking, and not the program.

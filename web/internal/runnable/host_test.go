@@ -98,6 +98,18 @@ func TestALaterBlockOffersToRunTheEarlierOnes(t *testing.T) {
 	r.sees(1, "OK") // The reader has declined once, and is not asked again.
 }
 
+func TestALockSaysThatItIsWaitingUntilItHasItsTurn(t *testing.T) {
+	r := open(t, "etcdctl lock deploy", "etcdctl lock deploy")
+	r.act("run", 0)
+	r.act("run", 1)
+	r.sees(0, "Still running")
+	r.sees(1, "Waiting for the lock")
+
+	r.act("stop", 0, resultID(r.host.session.Background()[0]))
+	r.wait(1)
+	r.sees(1, "Still running", "deploy/")
+}
+
 func TestAWatchPrintsUntilItIsStopped(t *testing.T) {
 	r := open(t, "etcdctl watch tea")
 	r.act("run", 0)

@@ -147,6 +147,8 @@ func verdictOf(r *tutorial.Result, v tutorial.Verdict) verdict {
 	case v.Unproven: // Its block says so once.
 	case status == tutorial.Running && r.IsServer():
 		return verdict{" er-running", tr.T("etcd is running.")}
+	case r.WaitsForLock():
+		return verdict{" er-running", tr.T("Waiting for the lock. You can go on.")}
 	case status == tutorial.Running:
 		return verdict{" er-running", tr.T("Still running. You can go on.")}
 	case status == tutorial.Ran && r.IsServer() && r.Exit == 0:

@@ -7,6 +7,7 @@
 package compare
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -57,7 +58,8 @@ type line struct {
 	text     string
 	optional bool // the other side need not have it
 	stderr   bool
-	place    int // of a row, on the page
+	place    int      // of a row, on the page
+	from     *matcher // of the command that has printed it, if several are compared together
 }
 
 var (
@@ -112,6 +114,9 @@ func newMatcher(c Context) *matcher {
 func (m *matcher) shownLines(shown []string) (lines []line) {
 	for _, text := range shown {
 		text = strings.TrimSpace(text)
+		if rest, isInterrupted := strings.CutPrefix(text, "^C"); isInterrupted && rest != "" {
+			text = rest // A terminal echoes the key without a newline.
+		}
 		if text != "" {
 			lines = append(lines, line{text: text, optional: IsLog(text) || aside().MatchString(text) || m.isFrame(text)})
 		}
@@ -140,6 +145,7 @@ func (m *matcher) isFrame(text string) bool {
 
 // agree reports whether a line of the page stands for a printed one.
 func (m *matcher) agree(want, got line) bool {
+	m = cmp.Or(got.from, m)
 	if want.text == got.text {
 		return true
 	}
@@ -155,9 +161,12 @@ func (m *matcher) agree(want, got line) bool {
 	return m.mask(want.text, how) == printed || m.mask(bare, how) == printed
 }
 
-// aligns matches the lines in order. After each wanted line, reached[i] says whether got[:i] can account for it.
 func (m *matcher) aligns(want, got []line) bool {
-	got = m.inPageOrder(want, got)
+	return m.alignsInOrder(want, m.inPageOrder(want, got))
+}
+
+// alignsInOrder matches line by line. After each wanted line, reached[i] says whether got[:i] can account for it.
+func (m *matcher) alignsInOrder(want, got []line) bool {
 	reached := make([]bool, len(got)+1)
 	reached[0] = true
 	skip := func(anything bool) {

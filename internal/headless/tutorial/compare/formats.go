@@ -209,7 +209,7 @@ func formatOf(context Context) (f format) {
 
 var (
 	lastProperty = lazy.Regexp(`\.(\w+)$`)
-	scalar       = whole(`"?[\w.]+"?`)
+	scalar       = whole(`"?[\w.]*\d[\w.]*"?`)
 )
 
 // selectedProperty returns the property that a jq filter ends with, as a format names it.

@@ -44,9 +44,13 @@ func (p *Planner) textAfter(s *Step) []string {
 // expectOutput leaves out what a page shows under a command, but is not its output.
 func (p *Planner) expectOutput(s *Step) {
 	if s.Shown == nil {
-		s.Silent = s.Origin == Published && p.showsOutputOfOthers(s)
+		if s.Origin == Published {
+			s.Silent = p.showsOutputOfOthers(s)
+			s.Shared = p.sharedOutput(s)
+		}
 		return
 	}
+	s.OfBlock = s.Origin == Published && p.plan.Blocks[p.block].outputFollows
 	calls := s.Syntax.Main()
 	isOfWatch := isEvent(s.Shown) && p.plan.page.has(isWatch)
 	isRedirected := len(calls) > 0 && calls[len(calls)-1].Writes != "" && !ShowsError(s.Shown)
@@ -65,6 +69,18 @@ func (p *Planner) showsOutputOfOthers(s *Step) bool {
 	return s.words().Is("etcdctl", "get") && slices.ContainsFunc(p.plan.Blocks[p.block].Commands, hasOutput)
 }
 
+// sharedOutput returns the next output in a block, if that may be for several commands. Among prompts, each command has
+// its own.
+func (p *Planner) sharedOutput(s *Step) []string {
+	b := &p.plan.Blocks[p.block]
+	hasOutput := func(c codeblock.Command) bool { return c.Output != nil && c.Line > s.Command.Line }
+	at := slices.IndexFunc(b.Commands, hasOutput)
+	if at < 0 || s.Command.Output != nil || b.prompted && !b.outputFollows {
+		return nil
+	}
+	return b.Commands[at].Output
+}
+
 // How long a command may take, in simulated time.
 const (
 	requestPatience = 3 * sim.Minute // A request to an API server that has lost etcd takes a minute to fail.
@@ -79,14 +95,16 @@ func (p *Planner) expectDuration(s *Step) {
 
 	loopsForever := slices.ContainsFunc(s.Syntax.Loops, func(l codeblock.Loop) bool { return l.Forever })
 	leaves := func(words codeblock.Words) bool { return isAny(words, "break", "exit") }
-	goesOn := func(c codeblock.Call) bool { return keepsRunning(c) || p.waitsForLock(c.Words) }
 	switch s.Method {
 	case Shell:
-		s.Endless = loopsForever && !anyCall(s.Calls, leaves) || slices.ContainsFunc(s.Calls, goesOn)
+		s.Endless = loopsForever && !anyCall(s.Calls, leaves) || slices.ContainsFunc(s.Calls, p.goesOn)
+		s.Queued = !loopsForever && s.Endless && !slices.ContainsFunc(s.Calls, keepsRunning)
 	case StartServer, StartGateway, OpenWatchPrompt, ControlServers:
 		s.Endless = true
 	}
 }
+
+func (p *Planner) goesOn(c codeblock.Call) bool { return keepsRunning(c) || p.waitsForLock(c.Words) }
 
 func takesItsTime(words codeblock.Words) bool {
 	return isAny(words, "sleep", "timeout", "wait") || isKubectl(words) && words.Has("rollout", "wait") ||

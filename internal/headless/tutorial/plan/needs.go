@@ -38,7 +38,7 @@ func (p *Planner) assumeFiles(s *Step) {
 		p.assumeDirectory(s, path.Dir(written))
 	case isAny(words, "cd") && len(words) == 2 && last != "-":
 		p.assumeDirectory(s, last)
-	case words.Is("etcdctl", "snapshot", "save") && path.IsAbs(last) && !p.isReady(),
+	case words.Is("etcdctl", "snapshot", "save") && (path.IsAbs(last) || p.isReady() && path.Dir(last) != "."),
 		s.Method == EditFile && path.IsAbs(last):
 		p.assumeDirectory(s, path.Dir(last))
 	case isAny(words, "cp", "mv") && programDirectory().MatchString(last):
@@ -54,11 +54,10 @@ func (p *Planner) assumeFiles(s *Step) {
 	}
 }
 
-// assumeDirectory leaves a directory missing if the page has made one with almost the same name.
+// assumeDirectory also names the page's own directory, if that has almost the same name.
 func (p *Planner) assumeDirectory(s *Step, directory string) {
-	if misspells(path.Clean(directory), p.plan.page.directories()) == "" {
-		s.need(Directory, directory)
-	}
+	meant := misspells(path.Clean(directory), p.plan.page.directories())
+	s.Needs = append(s.Needs, Need{Kind: Directory, Path: directory, Text: meant})
 }
 
 // assumeShownFile writes a file that a page introduces by printing it.

@@ -53,11 +53,13 @@ type Block struct {
 	// Omitted says why a block is neither run nor compared, if it looks as though it should be.
 	Omitted Remark
 
-	preamble []string  // its lines before the first command
-	assumed  []assumed // steps that the page leaves to the reader
-	next     string    // the text of the following block, if that cannot be run
-	isOutput bool      // of the block before it
-	progress progress  // before its first command
+	preamble      []string  // its lines before the first command
+	prompted      bool      // its commands have prompts
+	assumed       []assumed // steps that the page leaves to the reader
+	next          string    // the text of the following block, if that cannot be run
+	outputFollows bool      // that block is its output
+	isOutput      bool      // of the block before it
+	progress      progress  // before its first command
 }
 
 // Plan is a Page that has been planned. It never changes.
@@ -110,7 +112,7 @@ func (plan *Plan) addBlock(s Source, chosen bool) {
 	case b.Runnable && len(s.Text) <= codeblock.MaxBytes:
 		read := codeblock.Read(s.Text, plan.aliases...)
 		if !isDiagram(read) {
-			b.Commands, b.preamble = read.Commands, read.Preamble
+			b.Commands, b.preamble, b.prompted = read.Commands, read.Preamble, read.Prompted
 		}
 		plan.placeEvents(&b)
 	case !b.Runnable:

@@ -77,7 +77,7 @@ func (p *Planner) advance(s *Step) {
 			g.backup = operands.At(2)
 		case c.Is("etcdctl", "lease") && c.Substituted:
 			g.keepsLease = true
-		case c.Is("etcdctl", "lock") && s.Endless:
+		case c.Is("etcdctl", "lock") && s.Endless && !s.Interrupted:
 			g.locks = push(g.locks, operands.At(1))
 		case c.Is("etcdctl", "member", "add"):
 			g.joining, g.addedHere = !s.expectsError(), true

@@ -58,6 +58,7 @@ var rules = []rule{
 	{"stand-in", inBlock, (*Planner).doubtStandIn},
 	{"output", anywhere, (*Planner).expectOutput},
 	{"duration", anywhere, (*Planner).expectDuration},
+	{"foreground", Published, (*Planner).leaveTerminal},
 	{"failure", anywhere, (*Planner).expectFailure},
 }
 

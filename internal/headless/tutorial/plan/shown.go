@@ -57,14 +57,31 @@ func (plan *Plan) placeOutput(b *Block) {
 	switch {
 	case !b.Skip && plan.giveToWatch(lines):
 		b.isOutput = true
+	case plan.isFurtherOutput(b.Source, lines):
+		b.Omitted = notCompared()
 	case !previous.mayBeOutput(b.Source):
 	case isIntroduced(b.Source) && !slices.ContainsFunc(previous.Commands, hasOwn):
 		previous.Commands[len(previous.Commands)-1].Output = lines
+		previous.outputFollows = true
 		b.isOutput = true
 	case !hasCommands(b.Text) && !isConfiguration().MatchString(b.Text) && strings.TrimSpace(b.Text) != "":
-		b.Omitted = Remark{Kind: Guess, Text: msg.New("This may be output, but it was not compared. Put it below its " +
-			"command, call it the output in a short sentence, or mark it with data-etcd-skip")}
+		b.Omitted = notCompared()
 	}
+}
+
+func notCompared() Remark {
+	return Remark{Kind: Guess, Text: msg.New("This may be output, but it was not compared. Put it below its " +
+		"command, call it the output in a short sentence, or mark it with data-etcd-skip")}
+}
+
+// isFurtherOutput reports whether a block looks like output, although the one before it has no commands.
+func (plan *Plan) isFurtherOutput(b Source, lines []string) bool {
+	previous := &plan.Blocks[len(plan.Blocks)-1]
+	if b.Skip || previous.Commands != nil {
+		return false
+	}
+	isPlain := b.Language == "" || slices.Contains(outputLanguages, strings.ToLower(b.Language))
+	return isEvent(lines) && plan.watches != nil || previous.isOutput && isPlain && isIntroduced(b)
 }
 
 func isEvent(lines []string) bool {

@@ -28,11 +28,15 @@ type Step struct {
 	Text    []string // for EditFile: what the page shows for the file
 
 	// What counts as success.
-	Shown    []string // the output to compare, or nil
-	Silent   bool     // there is none, and the page may mean that it prints nothing
-	Endless  bool     // it is meant to keep running, as a watch is
-	Patience sim.Time // otherwise, how long it may take
-	Failure  Failure
+	Shown       []string // the output to compare, or nil
+	OfBlock     bool     // the page gives that as the output of the whole block
+	Shared      []string // what is shown for a later command, and may include this one's output
+	Silent      bool     // there is none, and the page may mean that it prints nothing
+	Endless     bool     // it is meant to keep running, as a watch is
+	Interrupted bool     // until the Ctrl-C that the page shows before its next command
+	Queued      bool     // only until it has had its turn with a lock
+	Patience    sim.Time // otherwise, how long it may take
+	Failure     Failure
 	// Unproven says why success would prove nothing about the page. The step is still run, so that the reader can go
 	// on and mistakes show.
 	Unproven msg.Text
@@ -113,7 +117,7 @@ const (
 type Need struct {
 	Kind NeedKind
 	Path string
-	Text string // of a File; the path that takes the place of a Certificate or a SavedBackup
+	Text string // of a File; the path that takes the place of a Certificate; the Directory that was probably meant
 }
 
 // NeedKind tells what is needed. The values are printed in a plan.
