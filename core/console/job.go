@@ -49,6 +49,8 @@ type job struct {
 	signaled bool            // that has not been delivered yet
 	lastExit int             // of the command that caught it
 	prompt   *prompt         // at which it waits for a password
+
+	failures []shell.Failure // in the items that have ended
 }
 
 func (s *shells) find(number uint64) (job, bool) {

@@ -124,6 +124,14 @@ func (p *Printed) Edit() *shell.Edit {
 	return p.shell.edit
 }
 
+// Failures returns the calls of etcdctl and etcdutl that have failed in a shell's lines, once those are Done.
+func (p *Printed) Failures() []shell.Failure {
+	if p.shell == nil {
+		return nil
+	}
+	return p.shell.failures
+}
+
 // Cautions reports whether the output would mislead a reader who overlooks the Remarks.
 func (p *Printed) Cautions() bool { return p.shell != nil && p.shell.caution }
 

@@ -25,6 +25,7 @@ type shellText struct {
 	line     int      // of the lines, that the exit code is of
 	kubectl  *Printed // as in job
 	edit     *shell.Edit
+	failures []shell.Failure
 }
 
 // lines lets the client's shell carry out a text.
@@ -100,6 +101,7 @@ func (t turn) run(number uint64) {
 		case st.Beside != nil:
 			t.startJob(&j, st.Beside, true)
 		}
+		j.failures = shell.AddFailures(j.failures, st.Failures...)
 		t.advance(&j)
 	}
 }
@@ -159,7 +161,7 @@ func (t turn) end(j *job) {
 	}
 	if j.number == j.id {
 		t.shells.reportJobs(j.terminal())
-		t.printShell(j, shellText{exit: j.session.Status, line: j.line, kubectl: j.kubectl}, true)
+		t.printShell(j, shellText{exit: j.session.Status, line: j.line, kubectl: j.kubectl, failures: j.failures}, true)
 		return
 	}
 	t.jobEnded(j)

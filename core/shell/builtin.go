@@ -172,6 +172,10 @@ func (c *carrier) call(w *Wanted, s streams) bool {
 	}
 	a := c.answers[c.used]
 	c.used++
+	c.recordFailure(w, a)
+	if s.out == s.err && a.isHelp() { // etcdctl prints its error first, which shows if both go to one place
+		a.Out, a.Err = a.Err+a.Out, ""
+	}
 	s.out.WriteString(c.bounded(a.Out))
 	if a.Ended && unsupported.Is(a.Err, a.Exit) {
 		c.abandon(a.Exit, a.Err)

@@ -48,6 +48,8 @@ type carrier struct {
 	typed   string           // the whole text that the item is part of
 	edit    *Edit
 
+	failures []Failure
+
 	outputs      []outputFile // that are open
 	openings     map[outputID]int
 	outputStates map[outputID]outputState

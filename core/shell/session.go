@@ -107,6 +107,8 @@ type Step struct {
 	Exit     int
 	Beside   *Session // what it begins in the background
 	Edit     *Edit    // the file that it would open in an editor
+
+	Failures []Failure // so far
 }
 
 // Mode says what a failure means to a session.
@@ -199,7 +201,7 @@ func (s *Session) Next() Step {
 	s.next = outcome{vars: c.vars, mode: c.mode, exit: c.status, quits: c.quits && !c.fails, spared: c.spared,
 		options: c.options, edits: c.isEditing()}
 	step := Step{Out: out.String(), Err: err.String(), Notes: msg.Strings(c.notes), Remarks: c.notes, Want: c.want,
-		Ended: ended, Exit: c.status, Beside: c.starting, Edit: c.edit}
+		Ended: ended, Exit: c.status, Beside: c.starting, Edit: c.edit, Failures: c.failures}
 	if file, q := c.pendingOutput(); file != nil && !ended {
 		s.pending = file
 		step.Want = &Wanted{Host: true, Question: q}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/base/etcdflag"
 )
 
@@ -35,12 +36,16 @@ func (o *Options) checkExperimental() *Exit {
 
 func (o *Options) checkLogging() *Exit {
 	logger, level, format := o.Get("logger"), o.Get("log-level"), o.Get("log-format")
+	levels := "debug info warn error dpanic panic fatal"
+	if o.Version >= version.Etcd37 { // Its logging library is newer.
+		levels += " warning"
+	}
 	switch {
 	case logger == "capnslog":
 		return invalid("--logger=capnslog is removed in v3.5")
 	case logger != "zap":
 		return invalid(fmt.Sprintf("unknown logger option %q", logger))
-	case level != "" && !in("debug info warn warning error dpanic panic fatal", strings.ToLower(level)):
+	case level != "" && !in(levels, strings.ToLower(level)):
 		return misused(fmt.Sprintf("panic: unrecognized level: %q", level))
 	case format != "" && !in("json console", format):
 		return invalid("unknown log format: " + format + ", supported values json, console")

@@ -108,7 +108,7 @@ func (s *Session) executeAll(a *Attempt, steps []*plan.Step, host string) {
 			r.earlier, sharing = sharing, nil
 		}
 		if a.halted {
-			r.end(Skipped, msg.New("An earlier command has failed, and the block has set -e"))
+			r.end(Skipped, msg.New("The block has set -e, and an earlier command failed or was not simulated"))
 		} else {
 			s.execute(r)
 			s.followGap(r)

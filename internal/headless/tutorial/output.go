@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/lease"
+	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
@@ -22,6 +23,7 @@ func (s *Session) Collect() {
 		stdout, stderr, exit := p.Text()
 		r.print(stdout, false)
 		r.print(stderr, true)
+		r.failures = shell.AddFailures(r.failures, p.Failures()...)
 		s.findOwnIDs(r, stdout)
 		s.overhear(r, stdout+stderr)
 		for _, note := range p.Remarks() {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/compare"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -31,6 +32,7 @@ type Result struct {
 	Output     []compare.Piece
 	Clipped    bool // the beginning of the output has been dropped
 	Exit       int
+	failures   []shell.Failure
 	state      Status   // Ran stands for any command that has ended by itself
 	why        msg.Text // the session did not run it, or gave up on it
 	unanswered bool     // it has subscribed to something, and nothing has confirmed that

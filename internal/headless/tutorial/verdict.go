@@ -65,6 +65,9 @@ func (r *Result) complete(v Verdict) Verdict {
 	if v.Status == Ran && !r.Step.Unproven.IsZero() {
 		v.Status, v.Why, v.Unproven = NotSimulated, r.Step.Unproven, true
 	}
+	if v.Status == Ran && r.Exit == 0 {
+		v.Remarks = append(v.Remarks, r.doubtsAboutFailures()...)
+	}
 	v.Doubtful = r.doubtful && v.Status != NotSimulated && v.Status != Skipped
 
 	var remarks []plan.Remark
@@ -100,11 +103,11 @@ func (r *Result) outcome() Verdict {
 	case r.mergesHosts():
 		return Verdict{Status: NotSimulated,
 			Why: msg.New("Several hosts were taken for the same machine. Call them n1, n2 and n3")}
-	case r.foundNothing():
+	case problem.IsZero() && r.foundNothing():
 		v := r.compared(false)
 		v.Remarks = []plan.Remark{{Kind: plan.Note, Text: msg.New("grep found no match")}}
 		return v
-	case r.skippedRest():
+	case problem.IsZero() && r.skippedRest():
 		v := r.compared(false)
 		v.Remarks = []plan.Remark{{Kind: plan.Guess,
 			Text: msg.New("It ended with exit code 1, which was taken for its grep finding no match")}}
@@ -131,7 +134,7 @@ var (
 )
 
 func (r *Result) outcomeOfFailure(problem msg.Text) Verdict {
-	shown, isMisuse := r.Step.Shown, misuse().MatchString(r.Printed())
+	shown, isMisuse := r.Step.Shown, misuse().MatchString(r.Printed()+problem.String())
 	switch {
 	case r.isShownToFail():
 		return r.compared(false)
@@ -143,16 +146,16 @@ func (r *Result) outcomeOfFailure(problem msg.Text) Verdict {
 			Text: msg.New("A comment next to this speaks of an error, so its failure was accepted")}}}
 	case plan.ShowsError(shown):
 		return Verdict{Status: Differs}
-	case r.afterGap && !isMisuse && r.lacksSomething():
+	case r.afterGap && !isMisuse && r.lacksSomething(problem):
 		return Verdict{Status: NotSimulated, Why: msg.New("It probably depends on an earlier command that was not simulated")}
-	case r.Exit == 0:
+	case r.Exit == 0, r.linesOf(true) == nil: // Its own output does not say why.
 		return Verdict{Status: Failed, Why: problem}
 	}
 	return Verdict{Status: Failed}
 }
 
-func (r *Result) lacksSomething() bool {
-	printed := r.Printed()
+func (r *Result) lacksSomething(problem msg.Text) bool {
+	printed := r.Printed() + problem.String()
 	return absence().MatchString(printed) || r.Step.Syntax.Variables() != nil && lacksArgument().MatchString(printed)
 }
 
@@ -173,43 +176,7 @@ func (r *Result) showsExit() bool {
 	return slices.ContainsFunc(r.Step.Shown, exitCode().MatchString)
 }
 
-var (
-	exitCode = lazy.Regexp(`^exit [1-9]\d*\s*$`)
-	// The ways in which etcd's tools, curl and the usual programs report an error.
-	errorLine = lazy.Regexp(`^(?:Error\b|error: |curl: \(\d+\))|: No such file or directory$`)
-	// curl exits with 0 after these.
-	errorAnswer = lazy.Regexp(`^(?:\{"(?:error|code)":|404 page not found|Not Found$|Method Not Allowed|` +
-		`Client sent an HTTP request to an HTTPS server)`)
-)
-
-// problem returns an error that the exit code has hidden, as that of a pipeline or a loop does. It is empty if there
-// is none, or if the command is prepared for errors.
-func (r *Result) problem() msg.Text {
-	calls := r.Step.Calls
-	if r.IsServer() || slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Tested }) {
-		return msg.Text{}
-	}
-	errors := r.linesOf(true)
-	if at := slices.IndexFunc(errors, errorLine().MatchString); at >= 0 {
-		return msg.Raw(errors[at])
-	}
-	answers := r.linesOf(false)
-	if slices.Contains(answers, "COMMANDS:") && slices.ContainsFunc(calls, namesSubcommand) {
-		return msg.New("etcdctl printed its help, because it has no such subcommand")
-	}
-	if slices.ContainsFunc(calls, func(c codeblock.Call) bool { return c.Is("curl") }) {
-		if at := slices.IndexFunc(answers, errorAnswer().MatchString); at >= 0 {
-			return msg.Raw(answers[at])
-		}
-	}
-	return msg.Text{}
-}
-
-// namesSubcommand reports whether a call asks for more than help. A real etcdctl member lst exits with 0 too.
-func namesSubcommand(c codeblock.Call) bool {
-	isTool := c.Is("etcdctl") || c.Is("etcdutl")
-	return isTool && len(c.Operands()) > 1 && !c.Has("help", "-h", "--help")
-}
+var exitCode = lazy.Regexp(`^exit [1-9]\d*\s*$`)
 
 func isGrep(c codeblock.Call) bool { return c.Is("grep") || c.Is("egrep") }
 

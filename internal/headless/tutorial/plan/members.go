@@ -75,8 +75,14 @@ func (s *survey) members() []member {
 	if list == nil || s.otherCluster != nil {
 		return s.founders()
 	}
+	// etcd lists members by ID, but the simulator reserves the name n2 for its second member.
+	if !slices.ContainsFunc(list, func(m member) bool { return !simulatorName().MatchString(m.name) }) {
+		slices.SortFunc(list, func(a, b member) int { return strings.Compare(a.name, b.name) })
+	}
 	return list
 }
+
+var simulatorName = lazy.Regexp(`^n\d$`)
 
 // listOfOtherCluster returns the command that shows a list, if an earlier one has more endpoints than that has members,
 // and none of them.

@@ -25,9 +25,10 @@ func (b *Block) mayBeOutput(next Source) bool {
 	}
 	last := b.Commands[len(b.Commands)-1]
 	language := strings.ToLower(next.Language)
-	printsYAML := last.First().Mentions("yaml") || last.First().Mentions("yml")
-	fits := language == "" || slices.Contains(outputLanguages, language) || printsYAML && strings.HasPrefix(language, "y")
-	isSilent := last.First().Program() == "" || last.HasDocument()
+	call := last.First()
+	mayPrintYAML := call.Mentions("yaml") || call.Mentions("yml") || last.Etcdctl().Is("etcdctl", "get")
+	fits := language == "" || slices.Contains(outputLanguages, language) || mayPrintYAML && strings.HasPrefix(language, "y")
+	isSilent := call.Program() == "" || last.HasDocument()
 	return fits && !isSilent && !slices.ContainsFunc(b.Commands, codeblock.Command.OpensEditor)
 }
 
