@@ -79,7 +79,9 @@ func reasonOf(f shell.Failure) msg.Text {
 
 // doubtsAboutFailures is for a command that counts as a success, although a call in it has failed.
 func (r *Result) doubtsAboutFailures() []plan.Remark {
-	guess := func(text msg.Text) []plan.Remark { return []plan.Remark{{Kind: plan.Guess, Rule: "failure", Text: text}} }
+	guess := func(text msg.Text) []plan.Remark {
+		return []plan.Remark{{Kind: plan.Guess, Rule: "failure", Text: text}}
+	}
 	misused := slices.IndexFunc(r.failures, func(f shell.Failure) bool { return misuse().MatchString(f.Err) })
 	problem := r.problem()
 	switch {
