@@ -18,6 +18,10 @@ var introducesOutput = lazy.Regexp(`(?i)output|result|expected|respon|returns|pr
 var outputLanguages = strings.Fields("bash console json jsonc log none out output plain plaintext sh shell " +
 	"shell-session shellsession terminal text txt zsh")
 
+func isOutputLanguage(name string) bool {
+	return name == "" || slices.Contains(outputLanguages, strings.ToLower(name))
+}
+
 // mayBeOutput reports whether a block that is not run could be what the commands before it print.
 func (b *Block) mayBeOutput(next Source) bool {
 	if len(b.Commands) == 0 || next.Skip || assumedKeys(next.Text) != nil && !introducesOutput().MatchString(next.Intro) {
@@ -27,7 +31,7 @@ func (b *Block) mayBeOutput(next Source) bool {
 	language := strings.ToLower(next.Language)
 	call := last.First()
 	mayPrintYAML := call.Mentions("yaml") || call.Mentions("yml") || last.Etcdctl().Is("etcdctl", "get")
-	fits := language == "" || slices.Contains(outputLanguages, language) || mayPrintYAML && strings.HasPrefix(language, "y")
+	fits := isOutputLanguage(language) || mayPrintYAML && strings.HasPrefix(language, "y")
 	isSilent := call.Program() == "" || last.HasDocument()
 	return fits && !isSilent && !slices.ContainsFunc(b.Commands, codeblock.Command.OpensEditor)
 }
@@ -81,8 +85,8 @@ func (plan *Plan) isFurtherOutput(b Source, lines []string) bool {
 	if b.Skip || previous.Commands != nil {
 		return false
 	}
-	isPlain := b.Language == "" || slices.Contains(outputLanguages, strings.ToLower(b.Language))
-	return isEvent(lines) && plan.watches != nil || previous.isOutput && isPlain && isIntroduced(b)
+	followsOutput := previous.isOutput && isOutputLanguage(b.Language) && isIntroduced(b)
+	return followsOutput || isEvent(lines) && plan.watches != nil
 }
 
 func isEvent(lines []string) bool {
