@@ -110,6 +110,14 @@ func TestALockSaysThatItIsWaitingUntilItHasItsTurn(t *testing.T) {
 	r.sees(1, "Still running", "deploy/")
 }
 
+func TestAnErrorInAPipelineIsShownOnce(t *testing.T) {
+	r := open(t, "etcdctl compact 99 2>&1 | tee log", "etcdctl compact 99 2>/dev/null | wc -l")
+	r.act("run", 0)
+	r.act("run", 1)
+	r.sees(0, "future revision", "It printed an error.")
+	r.sees(1, "future revision", "!It printed an error.")
+}
+
 func TestAWatchPrintsUntilItIsStopped(t *testing.T) {
 	r := open(t, "etcdctl watch tea")
 	r.act("run", 0)

@@ -161,6 +161,8 @@ func verdictOf(r *tutorial.Result, v tutorial.Verdict) verdict {
 		return verdict{" er-warn", why + " " + tr.T("You can go on with a default cluster.")}
 	case status == tutorial.NotSimulated && why != "":
 		return verdict{" er-warn", tr.T("This cannot run here: %s", why)}
+	case status == tutorial.Failed && why != "" && strings.Contains(r.Printed(), v.Why.String()):
+		return verdict{" er-bad", tr.T("It printed an error.")}
 	case status == tutorial.Failed && why != "":
 		return verdict{" er-bad", why}
 	case status == tutorial.Failed:

@@ -113,10 +113,12 @@ func configure(settings string) (config.Config, error) {
 }
 
 // trySet adds settings that were read off the page, unless they are not valid.
-func (d *draft) trySet(settings ...string) {
-	if _, err := configure(merge(d.settings, settings)); err == nil {
+func (d *draft) trySet(settings ...string) bool {
+	_, err := configure(merge(d.settings, settings))
+	if err == nil {
 		d.set(settings...)
 	}
+	return err == nil
 }
 
 func (d *draft) chooseMachines(page *survey) {
@@ -173,12 +175,10 @@ const startControlPlane = "controlplane start --register-nodes"
 // startReady begins with a running cluster, which answers at any address and ignores certificates.
 func (d *draft) startReady(page *survey) {
 	members := page.members()
-	switch hosts := page.machines(); {
-	case members != nil:
-		d.note(msg.New("The cluster has default settings, and the names and addresses that the page shows."))
-	case hosts != nil:
-		members = hosts
-		d.note(msg.New("The page lists no members, so its hosts were taken for them."))
+	source := msg.New("The cluster has default settings, and the names and addresses that the page shows.")
+	if members == nil {
+		members = page.machines()
+		source = msg.New("The page lists no members, so its hosts were taken for them.")
 	}
 	var peers, settings []string
 	for i, m := range members {
@@ -188,7 +188,10 @@ func (d *draft) startReady(page *survey) {
 		}
 	}
 	if peers != nil {
-		d.trySet(append(settings, "initial-cluster="+strings.Join(peers, ","))...)
+		if !d.trySet(append(settings, "initial-cluster="+strings.Join(peers, ","))...) {
+			source = msg.New("The page's members cannot be simulated, so the cluster has default names and addresses.")
+		}
+		d.note(source)
 	} else if containers := page.containers(); len(containers) > 1 {
 		for i, name := range containers {
 			d.trySet(fmt.Sprintf("n%d.name=%s", i+1, name))
