@@ -1,8 +1,8 @@
 // Package msg holds text for people as a template and its arguments, so that it can be translated when it is shown.
 //
 // The simulator knows no language but English, and a Text prints as English. The page translates one with
-// web/internal/tr. Templates must be constants, so that internal/publish/catalog can extract them. Keys, values and
-// names are arguments and are never translated.
+// web/internal/narrate/tr. Templates must be constants, so that internal/publish/catalog can extract them. Keys,
+// values and names are arguments and are never translated.
 package msg
 
 import (

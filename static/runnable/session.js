@@ -1,5 +1,5 @@
-// A runnable page whose reader has pressed a button. web/internal/runnable runs and draws it in the worker. This side
-// passes on actions, one at a time, and shows the replies.
+// A runnable page whose reader has pressed a button. web/internal/present/runnable runs and draws it in the worker.
+// This side passes on actions, one at a time, and shows the replies.
 import { Paint } from '../paint.js';
 import { fetchText, pageURL } from '../site/files.js';
 import { fieldsOf, listen } from './input.js';

@@ -1,4 +1,4 @@
-// Reads gettext PO catalogs, for the text that scripts show. Go translates its own text, in web/internal/tr.
+// Reads gettext PO catalogs, for the text that scripts show. Go translates its own text, in web/internal/narrate/tr.
 import { fetchText } from './files.js';
 import { format } from './texts.js';
 

@@ -1,4 +1,4 @@
-// A worker that checks the SHA-256 at the end of a snapshot, and reports with commands for web/internal/inspector.
+// A worker that checks the SHA-256 at the end of a snapshot, and reports to web/internal/present/inspector.
 // It uses hash-wasm's module, because Web Crypto needs the whole file in memory and Go's code is too slow here.
 'use strict';
 

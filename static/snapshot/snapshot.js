@@ -1,4 +1,4 @@
-// The snapshot inspector's page. A worker reads the file and renders the report (web/internal/inspector).
+// The snapshot inspector's page. A worker reads the file and renders the report (web/internal/present/inspector).
 import { save } from '../site/files.js';
 import { download } from '../tools/binary.js';
 import { confirmLeaving, onChoice, onCommand, onDrop } from '../tools/controls.js';

@@ -3,7 +3,7 @@ import { button, element, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 
 /**
- * See Item in web/internal/editor.
+ * See Item in web/internal/present/editor.
  * @typedef {object} Item
  * @property {string} label
  * @property {string} [name]

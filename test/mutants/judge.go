@@ -51,7 +51,7 @@ func scripts(*fault.Fault) []string {
 // tests are those of the package that the fault is in, without the one of the hashes.
 func tests(f *fault.Fault) []string {
 	dir := path.Dir(f.File)
-	if dir == "web/internal/readings" { // It is tested through the tables that use it.
+	if dir == "web/internal/playback/readings" { // It is tested through the tables that use it.
 		dir = "web/view"
 	}
 	return []string{"test", "-failfast", "-count=1", "-skip", "Golden", "./" + dir + "/..."}

@@ -1,7 +1,7 @@
 // Command pagemap records the pages of a real etcd's database file, for the pages diagram. With etcd 3.7 and its
 // etcdctl in PATH, run:
 //
-//	go run ./test/pagemap > web/internal/views/pages/recorded.txt
+//	go run ./test/pagemap > web/internal/draw/views/pages/recorded.txt
 //
 // It starts a member of its own, which listens only on Unix sockets in a temporary directory.
 package main

@@ -11,7 +11,7 @@ import (
 // captionsSetByHand finds a view that words its own caption. Only a sentence of the narrator has a claim that the audit
 // can check.
 func captionsSetByHand(r *room) (found []finding) {
-	if !strings.HasPrefix(r.path, "web/internal/views/") {
+	if !strings.HasPrefix(r.path, "web/internal/draw/views/") {
 		return nil
 	}
 	const advice = "a view sets its caption by hand; pass a sentence of narrate/topic to Canvas.Say, or use Canvas.Hint"
@@ -52,7 +52,7 @@ func TestViewsTakeTheirCaptionsFromTheNarrator(t *testing.T) {
 
 func TestTheCaptionRuleFindsEachWayToSetOne(t *testing.T) {
 	const (
-		view  = "web/internal/views/sample/sample.go"
+		view  = "web/internal/draw/views/sample/sample.go"
 		decls = "type line struct{ Text string }\ntype canvas struct {\nCaption line\nFrame *canvas\n}\n"
 	)
 	for _, o := range []offence{

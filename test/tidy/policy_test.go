@@ -36,20 +36,25 @@ var separations = []struct{ importers, imports, why string }{
 		"checkers share no types with the code that they check"},
 	{"core/kube/...", "core/client core/etcd", "the API server knows only etcd's API"},
 	{"core/world", "core/ctl core/shell core/cobra core/workload", "the console runs the programs"},
-	{"web/page web/internal/ui/...", "core/world core/run web/engine web/internal/player", "the page never sees a run"},
-	{"web/scene web/view web/internal/views/... web/internal/picture web/internal/player",
-		"web/page web/engine web/figure web/internal/ui/... web/internal/dom", "views and the player know no host"},
+	{"web/page web/internal/ui/...", "core/world core/run web/engine web/internal/playback/player",
+		"the page never sees a run"},
+	{"web/scene web/view web/internal/draw/views/... web/internal/draw/picture web/internal/playback/player",
+		"web/page web/engine web/figure web/internal/ui/... web/internal/present/...",
+		"views and the player know nothing about what wraps them"},
 	{"web/internal/narrate/internal/audit",
-		"web/internal/narrate/say web/internal/narrate/status web/internal/readings web/view web/pace core/fact",
+		"web/internal/narrate/say web/internal/narrate/status web/internal/playback/readings web/view web/pace core/fact",
 		"the audit shares no logic with the narrator"},
-	{"web/internal/narrate/...", "web/view web/internal/views/... web/internal/player", "the narrator knows no surface"},
+	{"web/internal/narrate/...", "web/view web/internal/draw/views/... web/internal/playback/player",
+		"the narrator knows no surface"},
+	{"web/internal/narrate/tr web/internal/narrate/cmdtext web/internal/narrate/membernames",
+		"web/internal/narrate/internal/claim", "they supply words, and say nothing about a run"},
 	{"internal/ops/diagnose/...", "core/world core/run", "pasted text never reaches a run"},
 }
 
 // browserAccess lists the only packages that may use each of the browser's APIs.
 var browserAccess = map[string]string{
-	"honnef.co/go/js/dom/v2": "web/internal/dom",
-	"syscall/js":             "web/internal/dom web/internal/ui/... web/internal/inspector/worker web/page wasm",
+	"honnef.co/go/js/dom/v2": "web/internal/ui/dom",
+	"syscall/js":             "web/internal/ui/... web/internal/present/inspector/worker web/page wasm",
 }
 
 // browser are the packages that end up in the binary for the page and the worker.

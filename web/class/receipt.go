@@ -27,7 +27,7 @@ type Delivery struct {
 
 // Report is the trailer of an Answer.
 type Report struct {
-	// Stored is the ID of a request that is now in the host's storage. The rest of such an Answer is empty.
+	// Stored is the ID of a request that is now in the server's storage. The rest of such an Answer is empty.
 	Stored string `msgpack:",omitempty"`
 	// Rejected is the ID of the request that the Answer refuses.
 	Rejected string `msgpack:",omitempty"`
@@ -55,7 +55,7 @@ type Receipt struct {
 	Message []byte
 }
 
-// Receipts returns the receipts for the requests accepted since the last call. The host calls it together with Save,
+// Receipts returns the receipts for the requests accepted since the last call. The server calls it together with Save,
 // and sends them after the saved room is in its storage.
 func (r *Room) Receipts() []Receipt {
 	receipts := r.receipts

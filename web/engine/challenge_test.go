@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/fact"
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -44,7 +44,7 @@ func (l *learner) solvesTheChallenge() {
 			if n := c.Position(move); n >= 0 {
 				a = wire.Action{Kind: wire.Choose, Text: c.Slider.Name, N: int64(n)}
 			} else if !slices.ContainsFunc(l.card().Directed.Offers, func(o wire.Offer) bool {
-				return o.Command == move || o.Shape == board.Handle && strings.Contains(move, "compaction")
+				return o.Command == move || o.Shape == stepview.Handle && strings.Contains(move, "compaction")
 			}) {
 				l.t.Errorf("the picture does not offer %q", move)
 			}

@@ -7,8 +7,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/web/internal/lecture"
-	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -81,7 +81,7 @@ func (e *Engine) forClass() link.Run {
 	if e.walkthrough != nil {
 		s := e.walkthrough.Page(false).Slide
 		s.Beat = e.shownBeat()
-		here.UI.Select = lecture.Encode(s)
+		here.UI.Select = slideshow.Encode(s)
 	}
 	return here
 }
@@ -94,7 +94,7 @@ type following struct {
 	new  bool  // the run has not got this tape yet
 	rate int64 // µs of the run a second of wall time
 
-	slides *lecture.Follower // nil unless the teacher has a walkthrough open
+	slides *slideshow.Follower // nil unless the teacher has a walkthrough open
 }
 
 // take takes the tape of the next moment.

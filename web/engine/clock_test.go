@@ -4,18 +4,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdscope/etcdscope/web/internal/budget"
+	"github.com/etcdscope/etcdscope/web/internal/playback/timeslice"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Every engine in these tests has its own fake clock, so a tick does the same work on any machine.
-func init() { budget.NewClock = budget.Stepping(10 * time.Microsecond) }
+func init() { timeslice.NewClock = timeslice.Stepping(10 * time.Microsecond) }
 
 func TestWorkAdvancesWhenEveryTickIsOverBudget(t *testing.T) {
-	usual := budget.NewClock
-	t.Cleanup(func() { budget.NewClock = usual })
-	budget.NewClock = budget.Stepping(time.Second)
+	usual := timeslice.NewClock
+	t.Cleanup(func() { timeslice.NewClock = usual })
+	timeslice.NewClock = timeslice.Stepping(time.Second)
 
 	t.Run("lesson", func(t *testing.T) {
 		f, _ := settle(t, New(panels.Views()), wire.Action{Kind: wire.Learn, Lesson: lessonOf(t, "S4")})

@@ -3,7 +3,7 @@ package engine
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // sentence writes an error for a person, without a final period, so that it can end a longer message.

@@ -1,8 +1,8 @@
-// Package engine is the simulator page's host of a player: it turns Ticks into Replies.
+// Package engine wraps a player for the simulator page: it turns Ticks into Replies.
 //
-// In the browser it runs in a worker (wasm/), and in tests and tools it runs natively. web/internal/player has the run
-// and its playback. The engine adds what only the page has: the console, detail tables, saving, lessons, classes and a
-// memory budget.
+// In the browser it runs in a worker (wasm/), and in tests and tools it runs natively. The player has the run and its
+// playback. The engine adds what only the page has: the console, detail tables, saving, lessons, classes and a memory
+// budget.
 //
 // Reading order: engine.go, actions.go, playback.go, stage.go, console.go, script.go, playout.go, share.go, lesson.go,
 // recording.go, live.go.
@@ -19,13 +19,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/budget"
-	"github.com/etcdscope/etcdscope/web/internal/directed"
-	"github.com/etcdscope/etcdscope/web/internal/lecture"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/timeslice"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
+	"github.com/etcdscope/etcdscope/web/internal/present/steplesson"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -57,7 +57,7 @@ type Engine struct {
 	typing
 	script *scriptRun // that the player's job runs, if its kind is Scripting
 	asked  bool       // a tick has come
-	onPage bool       // the host is the simulator's page, rather than an embed
+	onPage bool       // it runs for the simulator's page, rather than for an embed
 	dirty  bool       // something changed since the last frame
 	made   making     // the last frame
 	now    func() time.Time
@@ -65,7 +65,7 @@ type Engine struct {
 	memory   memory
 	kept     keeping
 	learns   learning
-	directed *directed.Lesson // nil unless the open lesson is one
+	directed *steplesson.Lesson // nil unless the open lesson is one
 	beside   comparer
 	solver   *solver // nil unless it is at work
 	inClass
@@ -74,7 +74,7 @@ type Engine struct {
 	incoming incoming
 	live     live
 
-	walkthrough *lecture.Walkthrough // nil unless one is open
+	walkthrough *slideshow.Walkthrough // nil unless one is open
 	presenting  bool
 	byBeat      bool // the clicker stops at each beat of a walkthrough
 }
@@ -107,7 +107,7 @@ const chartInterval = 250 * time.Millisecond
 // New returns an engine with the run that an embed shows first, paused just before the first election. It
 // shows the first of the panels.
 func New(panels []view.Panel) *Engine {
-	e := &Engine{panels: panels, play: player.New(), now: budget.NewClock(),
+	e := &Engine{panels: panels, play: player.New(), now: timeslice.NewClock(),
 		memory: memory{read: readUsage, gc: runtime.GC}}
 	e.lens.Panel, e.lens.Lesson, e.lens.Course = panels[0].ID, lesson.Begin(lesson.FirstMinute), &e.learns.Course
 	e.play.View, e.play.Rerun = &registry.All[0], e.rerunLesson

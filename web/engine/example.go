@@ -8,9 +8,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/example"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/firstrun"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -22,7 +22,7 @@ func (e *Engine) beginExample(members int) error {
 		return err
 	}
 	x := executor.New(e.run)
-	for _, s := range example.Statements {
+	for _, s := range firstrun.Statements {
 		for x.Begin(s); !x.Continue(player.Portion); {
 		}
 	}
@@ -32,13 +32,13 @@ func (e *Engine) beginExample(members int) error {
 // afterExample returns the commands that follow the example's, and reports whether the run begins with those.
 func (e *Engine) afterExample() (rest []world.Timed, ok bool) {
 	tape, _ := e.run.Tape()
-	return example.After(tape)
+	return firstrun.After(tape)
 }
 
 // isExample reports whether the run has the example's commands and no others. That also holds after a reload.
 func (e *Engine) isExample() bool {
 	tape, _ := e.run.Tape()
-	return example.Is(tape)
+	return firstrun.Is(tape)
 }
 
 // exampleRecords is about four minutes of the example as it plays. Older records are recomputed on demand.
@@ -85,5 +85,5 @@ func (e *Engine) creditExample(events *wire.Events) {
 // exampleSetupEnd returns the time of the example's last command, or -1 if the run does not begin with the example.
 func (e *Engine) exampleSetupEnd() sim.Time {
 	tape, _ := e.run.Tape()
-	return example.SetupEnd(tape)
+	return firstrun.SetupEnd(tape)
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // whyNoPods explains why what kubectl has just created will not run, or returns "" if it will.

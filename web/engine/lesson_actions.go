@@ -7,9 +7,9 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/web/internal/directed"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/present/steplesson"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -20,7 +20,7 @@ func (e *Engine) takeLesson(asked *wire.Lesson, shown bool, chosen controls.Set)
 	switch {
 	case err != nil:
 	case next.next.File().Directed():
-		err = directed.CheckViews(next.next.File())
+		err = steplesson.CheckViews(next.next.File())
 	case next.next.File().Drill != nil:
 		panel = "logs"
 	default:
@@ -57,7 +57,7 @@ func (e *Engine) showLesson() {
 	l := &e.learns
 	e.events.Choose(e.events.Filter, e.events.Find) // What is listed already does not say which commands it gave.
 	if l.Taken.File().Directed() {
-		e.directed = &directed.Lesson{Player: e.play, Course: &l.Course,
+		e.directed = &steplesson.Lesson{Player: e.play, Course: &l.Course,
 			Print: func(kind wire.LineKind, text string) { e.printf(kind, "%s", text) }}
 		e.directed.Open(l.asked.Page)
 		return

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/fact"
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -66,7 +66,7 @@ func (l *learner) quoted(prose string) (values []string) {
 
 // named returns the machines, keys, values and numbered things in a result.
 func named(c *wire.LessonCard) (words []string) {
-	for _, word := range board.Mentioned(c) {
+	for _, word := range stepview.Mentioned(c) {
 		words = append(words, strings.Split(word, "=")...)
 	}
 	for _, m := range regexp.MustCompile(`(?i)(?:revision|entry|term|resourceVersion) (\d+)`).
@@ -81,7 +81,7 @@ func (l *learner) seesWhatIsSaid(words []string) {
 	for _, size := range []scene.Size{desktopStage, phoneStage} {
 		bright := labels(l.picture(size), func(s *scene.Shape) bool { return !strings.Contains(s.Class, "dimmed") })
 		for _, word := range words {
-			if board.Index(bright, word) < 0 {
+			if stepview.Index(bright, word) < 0 {
 				l.t.Errorf("step %d at %v: the text has %q, but the picture has only: %s", l.card().Directed.Step, size, word,
 					bright)
 			}

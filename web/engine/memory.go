@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

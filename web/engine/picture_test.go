@@ -10,7 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/testkit/tier"
-	"github.com/etcdscope/etcdscope/web/internal/textsize"
+	"github.com/etcdscope/etcdscope/web/internal/draw/textsize"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )

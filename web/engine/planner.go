@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/plan"
-	"github.com/etcdscope/etcdscope/web/internal/budget"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/timeslice"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -74,7 +74,7 @@ func recommended(in plan.Input) wire.PlanRecommendation {
 // goOn simulates for a while.
 func (p *planner) goOn() *wire.Planned {
 	r := &wire.Planned{}
-	now := budget.NewClock()
+	now := timeslice.NewClock()
 	for from := now(); p.simulation != nil && r.Percent < 100; {
 		var err error
 		if r.Percent, err = p.simulation.Step(); err != nil {

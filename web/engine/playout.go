@@ -6,7 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -49,7 +49,7 @@ func (e *Engine) beginInput(a wire.Action) {
 	out.faulted, out.asked = false, false
 }
 
-// isFreePlayOnPage reports whether the host is the simulator's page, without a lesson, a walkthrough or the tour.
+// isFreePlayOnPage reports whether the wrapper is the simulator's page, without a lesson, a walkthrough or the tour.
 func (e *Engine) isFreePlayOnPage() bool {
 	return e.onPage && e.learns.Taken == nil && e.walkthrough == nil && e.lens.Lesson.Guided() == nil
 }

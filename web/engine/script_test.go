@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
-	"github.com/etcdscope/etcdscope/web/internal/budget"
+	"github.com/etcdscope/etcdscope/web/internal/playback/timeslice"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -153,7 +153,7 @@ func TestPauseStopsAScript(t *testing.T) {
 func TestAStoppedScriptSaysWhatLoadItLeaves(t *testing.T) {
 	for typed, want := range map[string]bool{"put color red": true, "load off": false} {
 		s := newSession(t)
-		s.Engine.now = budget.Stepping(time.Millisecond)() // Each tick does little work.
+		s.Engine.now = timeslice.Stepping(time.Millisecond)() // Each tick does little work.
 		s.Tick(wire.Tick{Version: wire.Version,
 			Actions: []wire.Action{{Kind: wire.Do, Text: "load 10/s\nrun 24h\nload off", N: 1}}})
 		for s.now() < 2*sim.Second {

@@ -8,8 +8,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/budget"
-	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/timeslice"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -186,7 +186,7 @@ func TestALinkPlaysSlowlyEnough(t *testing.T) {
 	p.engine.now = func() time.Time { clock = clock.Add(player.JobBudget); return clock } // it is opened in many slices
 	p.does(wire.Action{Kind: wire.Open, Text: "#v=1&members=3&a=2000000+put+a+1&t=4000000&play=1999000"})
 	p.waits()
-	p.engine.now = budget.NewClock()
+	p.engine.now = timeslice.NewClock()
 	for range 20 {
 		p.engine.Tick(wire.Tick{Version: wire.Version, Elapsed: 100_000})
 	}

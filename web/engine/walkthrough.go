@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	_ "github.com/etcdscope/etcdscope/web/figure" // It provides lecture.Load.
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/lecture"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/slide"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
+	_ "github.com/etcdscope/etcdscope/web/figure" // It provides slideshow.Load.
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/present/slide"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -20,7 +20,7 @@ import (
 
 // openWalkthrough opens a link to a walkthrough. A bad link changes nothing.
 func (e *Engine) openWalkthrough(fragment string) {
-	w, err := lecture.Open(e.play, fragment, e.endLesson)
+	w, err := slideshow.Open(e.play, fragment, e.endLesson)
 	if err != nil {
 		e.say(wire.LineErr, "This link cannot be opened, so your run is unchanged: %s", sentence(err))
 		return
@@ -55,7 +55,7 @@ func (e *Engine) isScripted() bool { return e.directed != nil || e.walkthrough !
 
 // pageView returns the player's view, or the one that stands in for a diagram or the console.
 func (e *Engine) pageView() *viewdef.View {
-	if lecture.IsDrawn(e.play) {
+	if slideshow.IsDrawn(e.play) {
 		return &registry.All[0]
 	}
 	return e.play.View
@@ -91,7 +91,7 @@ func asksForHelp(input string) bool {
 
 // followSlide shows the slide that a teacher's moment carries, and reports whether it has one.
 func (e *Engine) followSlide(m *wire.Moment) bool {
-	follower := cmp.Or(e.follows.slides, &lecture.Follower{Player: e.play})
+	follower := cmp.Or(e.follows.slides, &slideshow.Follower{Player: e.play})
 	if !follower.Take(m.Select) {
 		e.endWalkthrough()
 		return false
@@ -110,7 +110,7 @@ func (e *Engine) describeWalkthrough(f *wire.Frame) {
 	default:
 		return
 	}
-	f.Walkthrough.Drawn = lecture.IsDrawn(e.play)
+	f.Walkthrough.Drawn = slideshow.IsDrawn(e.play)
 
 	s := &f.Walkthrough.Slide
 	f.Lesson = wire.Taken{ID: slide.LessonID, Step: wire.Act, View: s.View, Page: s.Step, Since: s.Since,
@@ -126,13 +126,13 @@ func (e *Engine) describeWalkthrough(f *wire.Frame) {
 }
 
 // drawing lays out the diagram that is shown, once the run has reached it.
-func (e *Engine) drawing() *board.Drawing {
+func (e *Engine) drawing() *stepview.Drawing {
 	if e.play.Opening() || e.run.Head().Now() < e.play.Origin {
-		return &board.Drawing{}
+		return &stepview.Drawing{}
 	}
 	draw := func(width float64) scene.Picture {
 		c := e.play.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{}}, nil)
 		return scene.Picture{Shapes: c.Shapes, Size: c.Size, Title: c.Text}
 	}
-	return &board.Drawing{Wide: draw(board.WideDrawing), Narrow: draw(board.NarrowDrawing)}
+	return &stepview.Drawing{Wide: draw(stepview.WideDrawing), Narrow: draw(stepview.NarrowDrawing)}
 }

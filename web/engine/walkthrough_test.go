@@ -15,11 +15,11 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/figure"
-	"github.com/etcdscope/etcdscope/web/internal/lecture"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/slide"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/present/slide"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -237,7 +237,7 @@ func TestAStudentSurvivesAnySlide(t *testing.T) {
 		for _, at := range []int64{-1, 0, 1 << 62} {
 			m := c.student.engine.follows.last
 			m.Run = ""
-			m.Select = lecture.Encode(slide.Slide{View: view, Since: at, Origin: at, Sweep: "#", Phase: slide.Asking,
+			m.Select = slideshow.Encode(slide.Slide{View: view, Since: at, Origin: at, Sweep: "#", Phase: slide.Asking,
 				Caption: "Hello", Output: []slide.Line{{Text: strings.Repeat("x", 1<<20)}}})
 			c.student.tick(0, wire.Action{Kind: wire.Follow, Moment: &m})
 			c.passes(2)

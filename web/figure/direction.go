@@ -7,8 +7,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/curve"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/curve"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // Directions are the lines that say how to show a section: its view, its question, its highlights and its notes.

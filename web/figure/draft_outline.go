@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/editor"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/present/editor"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
 
@@ -52,7 +52,7 @@ func (o *outcome) end(f *Figure, s *section) {
 
 	told, _ := f.play.StepStory()
 	if len(s.source.Statements()) > 0 {
-		summary := naming.Plain(story.Summary(told, f.World()))
+		summary := membernames.Plain(story.Summary(told, f.World()))
 		o.summary = strings.Join(strings.Fields(f.withSliders(summary, s)), " ")
 	}
 	o.told = f.withValues(o.summary)
@@ -105,7 +105,7 @@ func (f *Figure) missingPoint() string {
 	if len(f.points) == 0 {
 		return ""
 	}
-	missing := board.PointAt(f.draw(f.width()), f.points)
+	missing := stepview.PointAt(f.draw(f.width()), f.points)
 	return when(len(missing) > 0, tr.T("The picture has no “%s” to point at.", strings.Join(missing, ", ")))
 }
 

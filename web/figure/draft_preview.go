@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/base/order"
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -73,12 +73,12 @@ func (d *draft) replay(width float64, begin func()) {
 // a number, a space and that text.
 func (f *Figure) draftSpots(c *picture.Canvas) (spots []picture.Spot) {
 	seen := map[string]int{}
-	for _, l := range board.Labels(c) {
+	for _, l := range stepview.Labels(c) {
 		label := tr.T("Act on %s", l.Text)
 		if f.pointing {
 			label = tr.T("Point at %s", l.Text)
 		}
-		if board.IsMachine(l.Text) || f.pointing && !strings.ContainsAny(l.Text, "{$") {
+		if stepview.IsMachine(l.Text) || f.pointing && !strings.ContainsAny(l.Text, "{$") {
 			seen[l.Text]++
 			spots = append(spots, picture.Spot{ID: strconv.Itoa(seen[l.Text]) + " " + l.Text, Label: label, Box: l.Box})
 		}

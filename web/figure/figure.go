@@ -1,7 +1,7 @@
 // Package figure makes figures for documents: one view, a short script and a few controls.
 //
-// A figure is a host of web/internal/player. The same code runs in the browser's worker (Sessions) and at build time
-// (HTML, SVG and Previews), so a prerendered figure comes alive without moving. docs/embedding.md describes the script.
+// A figure wraps a player. The same code runs in the browser's worker (Sessions) and at build time (HTML, SVG and
+// Previews), so a prerendered figure comes alive without moving. docs/embedding.md describes the script.
 package figure
 
 import (
@@ -11,11 +11,11 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/film"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/exportframes"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -18,9 +18,9 @@ const (
 // Film is all steps of a figure as frames of one size, with their captions and questions.
 type Film struct {
 	figure    *Figure
-	recording film.Recording
-	current   film.Step    // the one that is being recorded
-	frames    []film.Frame // nil until the recording has ended
+	recording exportframes.Recording
+	current   exportframes.Step    // the one that is being recorded
+	frames    []exportframes.Frame // nil until the recording has ended
 }
 
 // Record presses a figure's steps and buttons in order, at a width in CSS pixels. Without motion, the film has one
@@ -49,7 +49,7 @@ func newFilm(spec Spec, width float64, motion bool) (*Film, error) {
 	}
 	defer tr.Hold(f.catalog)()
 	f.animates = motion
-	m := &Film{figure: f, recording: film.Recording{Title: f.spec.Title, Width: drawnWidth(width)}}
+	m := &Film{figure: f, recording: exportframes.Recording{Title: f.spec.Title, Width: drawnWidth(width)}}
 	m.current.Commands = f.commandsOf(&f.program.setup)
 	return m, f.start()
 }
@@ -65,11 +65,11 @@ func (m *Film) advance() error {
 	}
 
 	c := f.draw(m.recording.Width)
-	shot := film.Shot{Shapes: c.Shapes, Height: c.Size.H, Description: c.Text}
+	shot := exportframes.Shot{Shapes: c.Shapes, Height: c.Size.H, Description: c.Text}
 	if f.play.Replaying() {
 		m.current.AddMotion(shot)
 		f.play.Now = func() time.Time { return time.Time{} } // A slow machine must record the same frames.
-		f.play.Pass(film.Interval)
+		f.play.Pass(exportframes.Interval)
 		return nil
 	}
 
@@ -91,7 +91,7 @@ func (m *Film) advance() error {
 func (m *Film) press(button int) error {
 	f := m.figure
 	s := &f.program.buttons[button]
-	m.current = film.Step{Label: f.program.variables.Expand(s.label), Commands: f.commandsOf(s)}
+	m.current = exportframes.Step{Label: f.program.variables.Expand(s.label), Commands: f.commandsOf(s)}
 	if q := f.questionOf(button); q != nil {
 		m.current.Question = q.text
 		m.current.Options = q.options
@@ -124,11 +124,11 @@ func (m *Film) Frame(n int) (scene.Picture, time.Duration) {
 }
 
 // SVG returns the nth frame as a file that follows the reader's light or dark theme.
-func (m *Film) SVG(n int) string { return film.SVG(m.frames[n].Picture) }
+func (m *Film) SVG(n int) string { return exportframes.SVG(m.frames[n].Picture) }
 
 // GIFFormat returns the red, green and blue of up to 255 colors that suit the frames, and a width in pixels.
 func (m *Film) GIFFormat() (colors [][3]uint8, pixels int) {
-	return film.Palette(), min(int(gifDensity*m.recording.Width), gifPixelsMost)
+	return exportframes.Palette(), min(int(gifDensity*m.recording.Width), gifPixelsMost)
 }
 
 // Shrink drops frames of motion if an encoding of the film took too many bytes, and reports whether to encode it again.

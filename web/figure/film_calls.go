@@ -3,8 +3,8 @@ package figure
 import (
 	"errors"
 
-	"github.com/etcdscope/etcdscope/web/internal/film"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/exportframes"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // These calls answer static/walkthrough/film.js, which describes their results.
@@ -61,9 +61,9 @@ func filmFrame(m *Film, c call) (any, error) {
 	if c.text("bare") == "true" {
 		picture = m.recording.Bare(c.number("n"))
 	}
-	write := film.SVG
+	write := exportframes.SVG
 	if c.text("light") == "true" {
-		write = film.LightSVG
+		write = exportframes.LightSVG
 	}
 	return object{"svg": write(picture), "hold": hold.Milliseconds(), "description": picture.Title}, nil
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/film"
+	"github.com/etcdscope/etcdscope/web/internal/draw/exportframes"
 )
 
 const filmedScript = `title Failover
@@ -53,7 +53,7 @@ func TestAFilmAsksThenMovesThenAnswers(t *testing.T) {
 		t.Errorf("the frame after the setup says %q", text)
 	}
 	outcome := 2
-	for m.frames[outcome].Hold == film.Interval {
+	for m.frames[outcome].Hold == exportframes.Interval {
 		outcome++
 	}
 	if outcome < 10 || m.frames[outcome].Hold < 5*time.Second {

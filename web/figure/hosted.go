@@ -5,18 +5,18 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/lecture"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/slide"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/present/slide"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 )
 
 // Only the simulator page may run a script on a player of its own, so this is not part of the package's API.
-func init() { lecture.Load = host }
+func init() { slideshow.Load = host }
 
-// hosted is a figure that runs on another host's player. It implements lecture.Script.
+// hosted is a figure that runs on another host's player. It implements slideshow.Script.
 type hosted struct{ figure *Figure }
 
-func host(p *player.Player, script string, choices []int) (lecture.Script, error) {
+func host(p *player.Player, script string, choices []int) (slideshow.Script, error) {
 	program, err := parse(script)
 	if err != nil {
 		return nil, err
@@ -39,10 +39,10 @@ func (h hosted) Press(button int) error { return h.figure.pressSection(button) }
 func (h hosted) Pressed() []int         { return h.figure.trail.buttons }
 func (h hosted) Failure() error         { return h.figure.takeFailure() }
 
-func (h hosted) Sections() (list []lecture.Section) {
+func (h hosted) Sections() (list []slideshow.Section) {
 	p := h.figure.program
 	for _, s := range p.buttons {
-		list = append(list, lecture.Section{Label: p.variables.Expand(s.label), IsStep: s.kind == "step"})
+		list = append(list, slideshow.Section{Label: p.variables.Expand(s.label), IsStep: s.kind == "step"})
 	}
 	return list
 }

@@ -3,11 +3,11 @@ package figure
 import (
 	"cmp"
 
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/film"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/exportframes"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -41,13 +41,13 @@ func (f *Figure) draw(width float64) *picture.Canvas {
 	if f.caption != "" && !f.play.Playing && !f.play.Midway() {
 		c.Caption.Text, c.Caption.Bad = f.caption, false
 	}
-	names := naming.Names(c.Frame.Names)
+	names := membernames.Names(c.Frame.Names)
 	c.Caption.Text = names.Show(c.Caption.Text)
 	for i := range c.Spots {
 		c.Spots[i].Label = names.Show(c.Spots[i].Label)
 	}
 	if !f.play.Playing && !f.play.Midway() {
-		board.PointAt(c, f.points)
+		stepview.PointAt(c, f.points)
 	}
 	f.drawn, f.tallest[width] = &c.Picture, max(f.tallest[width], c.Size.H)
 	return c
@@ -77,7 +77,7 @@ func (f *Figure) Picture(width float64) scene.Picture {
 }
 
 // outputTexts returns the commands and their output, as a picture shows them.
-func (f *Figure) outputTexts() (texts []film.Text) {
+func (f *Figure) outputTexts() (texts []exportframes.Text) {
 	for _, p := range f.shownTranscript() {
 		style := picture.Code.Sized(12)
 		switch p.kind {
@@ -89,7 +89,7 @@ func (f *Figure) outputTexts() (texts []film.Text) {
 		case "err":
 			style = style.In(picture.Bad)
 		}
-		texts = append(texts, film.Text{Words: p.text, Style: style})
+		texts = append(texts, exportframes.Text{Words: p.text, Style: style})
 	}
 	return texts
 }

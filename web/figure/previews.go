@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
-	"github.com/etcdscope/etcdscope/web/internal/pieces"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/markupstore"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -41,7 +41,7 @@ type place struct{ positions, presses string }
 type previewer struct {
 	Previews
 	figure *Figure
-	pieces pieces.Table
+	pieces markupstore.Table
 	states map[place]int
 	turns  uint64
 }

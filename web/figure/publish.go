@@ -6,8 +6,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/base/snippet"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
 )
 
 // forReaders returns a walkthrough as an element's attributes and as a link, both without the speaker's notes.

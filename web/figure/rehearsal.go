@@ -3,11 +3,11 @@ package figure
 import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// rehearsal is a figure that nobody sees. It implements retell.Stage.
+// rehearsal is a figure that nobody sees. It implements fromrun.Stage.
 type rehearsal struct {
 	figure *Figure
 	began  bool // the last Play got as far as running

@@ -7,25 +7,25 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
-	"github.com/etcdscope/etcdscope/web/internal/runnable"
+	"github.com/etcdscope/etcdscope/web/internal/present/runnable"
 )
 
 // The calls of static/runnable/session.js. A runnable page shares the worker of the page's figures.
 
 // openPage starts a page's cluster, or tells a running one about more blocks.
 func openPage(c call) (any, error) {
-	if host := c.sessions.pages[c.id]; host != nil {
-		return nil, host.Update(c.page())
+	if page := c.sessions.pages[c.id]; page != nil {
+		return nil, page.Update(c.page())
 	}
-	host, err := runnable.Open(c.page(), c.text("view"))
+	page, err := runnable.Open(c.page(), c.text("view"))
 	if err != nil {
 		return nil, err
 	}
-	host.OutOfMemory = outOfMemory
+	page.OutOfMemory = outOfMemory
 	if c.sessions.pages == nil {
-		c.sessions.pages = map[int]*runnable.Host{}
+		c.sessions.pages = map[int]*runnable.Page{}
 	}
-	c.sessions.pages[c.id] = host
+	c.sessions.pages[c.id] = page
 	return nil, nil
 }
 
@@ -40,8 +40,8 @@ func (c call) page() plan.Page {
 }
 
 func closePage(c call) (any, error) {
-	if host := c.sessions.pages[c.id]; host != nil {
-		host.Close()
+	if page := c.sessions.pages[c.id]; page != nil {
+		page.Close()
 	}
 	delete(c.sessions.pages, c.id)
 	return nil, nil
@@ -49,17 +49,17 @@ func closePage(c call) (any, error) {
 
 // tickPage carries out an action if there is one, lets time pass, and returns a runnable.Frame.
 func tickPage(c call) (any, error) {
-	host := c.sessions.pages[c.id]
-	if host == nil {
+	page := c.sessions.pages[c.id]
+	if page == nil {
 		return nil, errors.New("the page is not running")
 	}
 	if c.text("action") != "" {
-		if err := host.Act(c.pageAction()); err != nil {
+		if err := page.Act(c.pageAction()); err != nil {
 			return nil, err
 		}
 	}
-	host.Pass(time.Duration(c.number("elapsed"))*time.Millisecond, c.text("still") == "true")
-	f := host.Frame(runnable.Room{Width: float64(c.number("width")), Open: c.text("open") == "true", Home: c.text("home")})
+	page.Pass(time.Duration(c.number("elapsed"))*time.Millisecond, c.text("still") == "true")
+	f := page.Frame(runnable.Room{Width: float64(c.number("width")), Open: c.text("open") == "true", Home: c.text("home")})
 
 	roots, buttons := object{}, object{}
 	for block, root := range f.Roots {

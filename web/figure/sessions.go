@@ -7,9 +7,9 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/lesson"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/runnable"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/present/runnable"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/options"
 	"github.com/etcdscope/etcdscope/web/internal/ui/patch"
@@ -42,7 +42,7 @@ type Sessions struct {
 	cache    statementCache    // of the desks
 	catalogs map[string]string // PO files, by language
 	films    map[int]*Film
-	pages    map[int]*runnable.Host
+	pages    map[int]*runnable.Page
 }
 
 type session struct {

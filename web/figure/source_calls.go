@@ -8,8 +8,8 @@ import (
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/retell"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/present/fromrun"
 )
 
 // These calls give the editor a script to start from.
@@ -19,7 +19,7 @@ func fromRun(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return retell.Walkthrough(l, &rehearsal{})
+	return fromrun.Walkthrough(l, &rehearsal{})
 }
 
 func fromFigure(c call) (any, error) {

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/curve"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/curve"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 )
 
 // sweep is the runs that a curve compares: the setup, once for each value of the first control. They are kept, so that

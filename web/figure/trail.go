@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/lecture"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 )
 
 // trail is the buttons and steps that have led to a run. It tells whether a link to the script can reproduce that run.
@@ -58,7 +58,7 @@ func (p *program) isWalkthrough() bool {
 // the reader sees, and otherwise to the run alone.
 func (f *Figure) simulatorLink() string {
 	p, t := f.program, &f.trail
-	reproducible := f.isOnTrail() && len(f.settings) == 0 && len(t.buttons) <= lecture.PressesMost &&
+	reproducible := f.isOnTrail() && len(f.settings) == 0 && len(t.buttons) <= slideshow.PressesMost &&
 		t.commands == p.commandsOf(t.buttons...)
 	if !reproducible || !p.isWalkthrough() {
 		return f.Link()
@@ -68,5 +68,5 @@ func (f *Figure) simulatorLink() string {
 		text := walkthrough.FromFigure(f.spec.Title, f.spec.View, f.spec.Controls, f.spec.Script)
 		p.packed = walkthrough.Link{Script: text}.Fragment()
 	}
-	return p.packed + lecture.Place(t.buttons, p.variables)
+	return p.packed + slideshow.Place(t.buttons, p.variables)
 }

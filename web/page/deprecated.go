@@ -3,7 +3,7 @@ package page
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/ui/console"
 	"github.com/etcdscope/etcdscope/web/internal/ui/forms"
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"

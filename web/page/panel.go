@@ -1,10 +1,10 @@
 package page
 
 import (
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/sequence"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/tables"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
-	"github.com/etcdscope/etcdscope/web/internal/views/sequence"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/web/engine"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/planner"
 	"github.com/etcdscope/etcdscope/web/panels"

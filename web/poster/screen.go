@@ -7,8 +7,8 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/web/engine"
-	"github.com/etcdscope/etcdscope/web/internal/pieces"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/markupstore"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/page"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -67,7 +67,7 @@ type state struct {
 // previewer collects the states of a screen. After an error, its methods do nothing of use.
 type previewer struct {
 	screen Screen
-	pieces pieces.Table
+	pieces markupstore.Table
 	states []state
 	err    error
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/internal/base/order"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

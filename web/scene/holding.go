@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/textsize"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/textsize"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -175,7 +175,7 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 	if len(lines) > 1 && lines[1] == roleOf(m) {
 		lines[0], lines[1] = lines[1], lines[0]
 	}
-	names := naming.Names(d.frame.Names)
+	names := membernames.Names(d.frame.Names)
 	alias := names.In(m.Name)
 	if alias == m.Name {
 		alias = m.Alias

@@ -1,6 +1,6 @@
 package scene
 
-import "github.com/etcdscope/etcdscope/web/internal/textsize"
+import "github.com/etcdscope/etcdscope/web/internal/draw/textsize"
 
 func textWidth(s string, size float64, bold bool) float64 {
 	return textsize.Font{Size: size, Bold: bold}.Width(s)

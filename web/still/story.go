@@ -8,8 +8,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -103,7 +103,7 @@ func writeChapter(out io.Writer, f *wire.Frame) error {
 			b.printf("  %10s  (%d left out)\n", "", s.Omitted)
 		}
 	}
-	_, err := io.WriteString(out, naming.Names(f.Names).Show(b.String())+"\n")
+	_, err := io.WriteString(out, membernames.Names(f.Names).Show(b.String())+"\n")
 	return err
 }
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/fact"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

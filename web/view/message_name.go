@@ -8,9 +8,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/watch"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
 // nameMost is how many characters the whole name of a message has at most.
@@ -53,7 +53,7 @@ func clipMiddle(s string, most int) string {
 // asks is a call without what it writes: "put /pods/pod1".
 func asks(c api.Call) string {
 	if put, ok := c.(api.Put); ok {
-		return "put " + naming.Verbatim(put.Key)
+		return "put " + membernames.Verbatim(put.Key)
 	}
 	return readings.Call(c)
 }
@@ -110,9 +110,9 @@ func serverMessageName(d *etcd.ServerMessage) (whole, short string) {
 	case m.IsProgress():
 		return tr.T("progress: revision %d", m.Revision), tr.T("progress")
 	case len(m.Events) == 1 && m.Events[0].Deleted:
-		return "DELETE " + naming.Verbatim(m.Events[0].KV.Key), tr.T("event")
+		return "DELETE " + membernames.Verbatim(m.Events[0].KV.Key), tr.T("event")
 	case len(m.Events) == 1:
-		return "PUT " + naming.Verbatim(m.Events[0].KV.Key), tr.T("event")
+		return "PUT " + membernames.Verbatim(m.Events[0].KV.Key), tr.T("event")
 	}
 	return countEvents(len(m.Events)), tr.T("events")
 }

@@ -7,9 +7,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/example"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/firstrun"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -33,7 +33,7 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 	}
 	marks := h.Observer().Timeline().Marks()
 	tape, _ := run.Tape()
-	setupEnd := example.SetupEnd(tape)
+	setupEnd := firstrun.SetupEnd(tape)
 	for i := max(marks.Len()-marksMost, 0); i < marks.Len(); i++ {
 		m := marks.Ref(i)
 		if isKubeadmSetup(h, m) {

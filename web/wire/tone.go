@@ -1,6 +1,6 @@
 package wire
 
-import "github.com/etcdscope/etcdscope/web/internal/tr"
+import "github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 
 // The small types of a Frame. Their String is an English word or a CSS class; Text is the translated word for a reader.
 

@@ -27,7 +27,7 @@ const (
 // Session is a tutorial that is being followed in a run. It is used by one goroutine.
 //
 // Its commands are carried out by a coroutine, so that their code reads in order although a browser needs control back
-// every few milliseconds. Work resumes it. Between two calls, the host may let time pass in the run.
+// every few milliseconds. Work resumes it. Between two calls, the caller may let time pass in the run.
 type Session struct {
 	Plan     *plan.Plan
 	Attempts map[int]*Attempt // the latest of each block, including Setup

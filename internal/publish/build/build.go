@@ -60,7 +60,7 @@ func (t Toolchain) Binaries() []Binary {
 	all := []Binary{{"app.wasm", "./wasm"}}
 	for _, tool := range []Binary{
 		{"diagnose.wasm", "./web/internal/ui/diagnose/worker"},
-		{"snapshot.wasm", "./web/internal/inspector/worker"},
+		{"snapshot.wasm", "./web/internal/present/inspector/worker"},
 	} {
 		if exists(filepath.Join(t.root, tool.Package)) {
 			all = append(all, tool)

@@ -40,7 +40,7 @@ type goSource struct {
 }
 
 func (x *extractor) goPackage(tree fs.FS, dir string) error {
-	if dir == "internal/msg" || dir == "web/internal/tr" {
+	if dir == "internal/msg" || dir == "web/internal/narrate/tr" {
 		return nil
 	}
 	names, err := fs.Glob(tree, dir+"/*.go")

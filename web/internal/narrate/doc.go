@@ -24,4 +24,10 @@
 //	verdict   the answer to the user's experiment
 //	why       the explanations on Why cards
 //	raftcard  what a member checks when a Raft message arrives
+//
+// Three more supply words to the whole front end, and make no claims:
+//
+//	tr           translation, and numbers in the reader's notation
+//	cmdtext      a script's commands as a learner would type or describe them
+//	membernames  the names that the user gave the members
 package narrate

@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/audit"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
-	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 )
 
 // hearing plays runs, listens to what the page says, and has each claim audited.

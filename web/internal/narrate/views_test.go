@@ -3,10 +3,10 @@ package narrate_test
 import (
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 )

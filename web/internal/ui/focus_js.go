@@ -3,7 +3,7 @@ package ui
 import (
 	"math"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 

@@ -3,9 +3,9 @@ package ui
 import (
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/dom"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/patch"
 )
@@ -33,7 +33,7 @@ func (e *Env) NewRegion(root dom.Element) *Region {
 }
 
 // Names returns the names of the current run's members.
-func (e *Env) Names() naming.Names {
+func (e *Env) Names() membernames.Names {
 	if e.Frame == nil {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
 // Describe returns a record as a beat of its own, or nil if it is too small for a sentence. That is for whoever follows

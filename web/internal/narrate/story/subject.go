@@ -7,10 +7,10 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
 // Subject names a request at the start of a sentence, and claims that it is such a request. Its answer may come long
@@ -22,7 +22,7 @@ func Subject(op *client.Operation) (string, claim.Claim) {
 		asked.Value = put.Value
 	}
 	if key == "" {
-		asked.Command = naming.Plain(commandOf(op.Request.Call))
+		asked.Command = membernames.Plain(commandOf(op.Request.Call))
 	}
 	return requestName(op), asked
 }

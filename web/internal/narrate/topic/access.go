@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
 // Authentication says whether a member checks permissions.
@@ -60,7 +60,7 @@ func (a *Access) is(properties ...claim.AccessProperty) claim.Accessed {
 		Key: cmp.Or(a.Prefix, a.SingleKey)}
 }
 
-func verbatim(text string) string { return naming.Verbatim(readings.Key(text)) }
+func verbatim(text string) string { return membernames.Verbatim(readings.Key(text)) }
 
 // Line gives the ruling, and the likely mistake behind a denial. It says nothing about an unremarkable request.
 func (a *Access) Line() say.Line {

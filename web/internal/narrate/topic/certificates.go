@@ -5,10 +5,10 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // NoHandshakes is for a run in which nothing has tried to connect over TLS.
@@ -87,7 +87,7 @@ func (r *Rejection) reason() say.Sentence {
 		}
 		return say.That(has(claim.FlawExpired), "%s's certificate has expired", owner)
 	case "name":
-		address := cmp.Or(naming.Verbatim(tr.Clip(r.Address, maxAddress)), tr.T("its own address"))
+		address := cmp.Or(membernames.Verbatim(tr.Clip(r.Address, maxAddress)), tr.T("its own address"))
 		return say.That(has(claim.FlawName), "%s's certificate does not list %s in its subjectAltName", owner, address)
 	case "issuer":
 		return say.That(has(claim.FlawIssuer), "%s does not trust the CA of %s's certificate", checker, owner)

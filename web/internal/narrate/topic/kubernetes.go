@@ -3,10 +3,10 @@ package topic
 import (
 	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // NoKubernetes is for a run without an API server.
@@ -91,7 +91,7 @@ func KubectlError(output string) say.Line {
 // Printed shortens a line that a program has printed, so that it can be quoted.
 func Printed(line string) string {
 	const maxLength = 160
-	return naming.Verbatim(tr.Clip(line, maxLength))
+	return membernames.Verbatim(tr.Clip(line, maxLength))
 }
 
 // Overdue is for the request in a record, which an API server has not answered for some time.

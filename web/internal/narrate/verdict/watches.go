@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
 // watches says whether the watch that the user has just asked for is open. One that was canceled is among the losses.

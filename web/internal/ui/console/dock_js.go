@@ -3,7 +3,7 @@ package console
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 )
 
 // Dock makes the console a pane of a drill, whose output is always open and fits its width, or ends that.

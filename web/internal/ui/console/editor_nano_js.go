@@ -3,8 +3,8 @@ package console
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // nanoKey handles nano's keys with Ctrl. X and O move the focus to Save, so that the Y, N and Enter that follow them

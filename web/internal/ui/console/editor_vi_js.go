@@ -3,8 +3,8 @@ package console
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // viKey handles the keys with which people leave vi, so that they do not end up in the file.

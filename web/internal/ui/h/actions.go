@@ -1,6 +1,6 @@
 package h
 
-import "github.com/etcdscope/etcdscope/web/internal/action"
+import "github.com/etcdscope/etcdscope/web/internal/draw/action"
 
 // ActionAt returns the action of the element at a path. Each step is a position among siblings that are elements.
 func ActionAt(nodes []Node, path []int) action.Action {

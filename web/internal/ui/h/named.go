@@ -3,16 +3,16 @@ package h
 import (
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 )
 
 // Named returns nodes with the members' names in all that is shown or spoken, except code. It copies what it changes.
-func Named(nodes []Node, names naming.Names) []Node {
+func Named(nodes []Node, names membernames.Names) []Node {
 	named, _ := renamed(nodes, names)
 	return named
 }
 
-func renamed(nodes []Node, names naming.Names) (_ []Node, changed bool) {
+func renamed(nodes []Node, names membernames.Names) (_ []Node, changed bool) {
 	for i := range nodes {
 		n := nodes[i]
 		if !n.rename(names) {
@@ -27,7 +27,7 @@ func renamed(nodes []Node, names naming.Names) (_ []Node, changed bool) {
 	return nodes, changed
 }
 
-func (n *Node) rename(names naming.Names) (changed bool) {
+func (n *Node) rename(names membernames.Names) (changed bool) {
 	if n.Tag == "" {
 		before := n.Text
 		n.Text = names.Show(before)

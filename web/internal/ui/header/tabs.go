@@ -3,13 +3,13 @@ package header
 import (
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 )
 
 // Tabs is the state of the tab row.

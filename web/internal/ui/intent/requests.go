@@ -4,7 +4,7 @@ package intent
 
 import (
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
 	"github.com/etcdscope/etcdscope/web/wire"
 )

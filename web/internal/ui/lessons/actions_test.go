@@ -11,8 +11,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	checked "github.com/etcdscope/etcdscope/internal/headless/lessons"
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -64,7 +64,7 @@ func TestEveryMenuOfAChallengeHasAWrongChoice(t *testing.T) {
 		for _, offer := range f.Challenge.Offers {
 			menus[offer.Shape] = append(menus[offer.Shape], offer.Command)
 		}
-		delete(menus, board.Handle) // It is dragged to any revision.
+		delete(menus, stepview.Handle) // It is dragged to any revision.
 
 		wrong := func(command string) bool { return !slices.Contains(f.Challenge.Solution, command) }
 		for shape, commands := range menus {

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 )
@@ -35,7 +35,7 @@ func (x *Index) mention(word string) int {
 // names colors the machines in plain text.
 func (x *Index) names(text string) []h.Node {
 	for n, m := range x.Mentions {
-		if at := board.Index(text, m.Text); at >= 0 && board.IsMachine(m.Text) {
+		if at := stepview.Index(text, m.Text); at >= 0 && stepview.IsMachine(m.Text) {
 			return h.List(x.names(text[:at]), x.chip("span", n), x.names(text[at+len(m.Text):]))
 		}
 	}

@@ -3,10 +3,10 @@ package lessons
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/board"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -80,11 +80,11 @@ func yourTurn(o wire.Offer) h.Node {
 	what := cmdtext.Action(o.Transcript)
 	how := tr.T("%s: press what is outlined in the picture.", what)
 	switch name := o.Shape[strings.LastIndex(o.Shape, " ")+1:]; {
-	case o.Shape == board.Handle:
+	case o.Shape == stepview.Handle:
 		how = tr.T("%s: drag the outlined handle to that revision.", what)
 	case o.Shape == wire.Terminal:
 		how = tr.T("%s: press the button under the picture.", what)
-	case board.IsMachine(name) || name == "kubectl":
+	case stepview.IsMachine(name) || name == "kubectl":
 		how = tr.T("%s: press %s in the picture.", what, name)
 	}
 	return h.El("p", h.Key("turn"), h.Class("your-turn"), h.El("b", tr.T("Your turn.")), " ", how,

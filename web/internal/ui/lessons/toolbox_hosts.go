@@ -1,6 +1,6 @@
 package lessons
 
-import "github.com/etcdscope/etcdscope/web/internal/tr"
+import "github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 
 // The toolboxes of drills with the hosts setting. They have only real commands, which run wherever the console is.
 

@@ -2,7 +2,7 @@ package machine
 
 import (
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

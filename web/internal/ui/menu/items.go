@@ -3,7 +3,7 @@
 package menu
 
 import (
-	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/keys"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"

@@ -3,7 +3,7 @@ package planner
 import (
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/remote"
 	"github.com/etcdscope/etcdscope/web/wire"
 )

@@ -1,8 +1,8 @@
 package saved
 
 import (
-	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // A running cluster is never saved. Its address is all that the page needs to return to it.

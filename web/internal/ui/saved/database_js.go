@@ -5,9 +5,9 @@ import (
 	"strings"
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // database keeps runs in IndexedDB, because localStorage holds only 5 MB for a whole site.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // OpenList opens the list of saved runs.

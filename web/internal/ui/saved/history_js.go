@@ -4,8 +4,8 @@ import (
 	"strings"
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // The keys of sessionStorage. Browsers ignore changes to a history entry while they leave its page, so what the tab

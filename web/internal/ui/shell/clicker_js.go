@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/slide"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/present/slide"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
 	"github.com/etcdscope/etcdscope/web/wire"
 )

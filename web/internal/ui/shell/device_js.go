@@ -3,7 +3,7 @@ package shell
 import (
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 func thisDevice() device {

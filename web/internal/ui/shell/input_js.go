@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
 	"github.com/etcdscope/etcdscope/web/internal/ui/keys"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"

@@ -1,14 +1,14 @@
 package shell
 
 import (
-	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/header"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
 	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
 	"github.com/etcdscope/etcdscope/web/internal/ui/story"
 	"github.com/etcdscope/etcdscope/web/internal/ui/timeline"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

@@ -3,14 +3,14 @@ package shell
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui/help"
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
 	"github.com/etcdscope/etcdscope/web/internal/ui/share"
 	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

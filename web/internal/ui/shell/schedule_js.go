@@ -3,8 +3,8 @@ package shell
 import (
 	"math/bits"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 

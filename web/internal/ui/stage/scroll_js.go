@@ -3,8 +3,8 @@ package stage
 import (
 	"math"
 
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // scroll is the state of a gesture that moves through a picture's Scroll.

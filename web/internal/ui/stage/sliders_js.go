@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 )
 
 // thumb is a slider that the user is moving. Its command is given when they let go.

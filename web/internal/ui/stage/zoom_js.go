@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/dom"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 

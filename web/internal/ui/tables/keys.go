@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -100,7 +100,7 @@ func keyRow(k *wire.Keys, r *wire.KeyRow, chosen wire.Selection) h.Node {
 	case !r.Found:
 		value = h.El("small", h.Class("muted"), tr.T("no such key"))
 	}
-	name := naming.Verbatim(r.Key)
+	name := membernames.Verbatim(r.Key)
 	if len(name) > keyMost {
 		name = strings.ToValidUTF8(name[:keyMost], "") + "…"
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/mark"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -127,7 +127,7 @@ func (f *flag) place(taken []scene.Rect, width float64) []scene.Rect {
 }
 
 // named puts the members' names into the labels, so that they are measured as they will be shown.
-func named(all []wire.Mark, names naming.Names) []wire.Mark {
+func named(all []wire.Mark, names membernames.Names) []wire.Mark {
 	if names == nil {
 		return all
 	}

@@ -2,8 +2,8 @@ package sketch
 
 import (
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/filetype"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
 // unreadable is why some input could not be read.

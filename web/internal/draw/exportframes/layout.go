@@ -1,0 +1,167 @@
+package exportframes
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+const (
+	margin       = 20
+	padding      = 14
+	paragraphGap = 5
+	trackHeight  = 3
+	trackGap     = 3
+	textMost     = 1200 // the height at which a text is cut off
+)
+
+var (
+	titleStyle   = picture.Title.Sized(17)
+	labelStyle   = picture.Strong.In(picture.DataInk)
+	captionStyle = picture.Body.Sized(16)
+)
+
+// slide is a frame before it has been laid out. From the top, it has the title, the shot, a track that shows how far
+// the walkthrough is, and the texts. Each part is as tall as the tallest of its kind, so that nothing jumps.
+type slide struct {
+	step  int
+	shot  Shot
+	texts []Text
+	hold  time.Duration
+}
+
+func (r *Recording) heading(n int) []Text {
+	if n == 0 {
+		return nil
+	}
+	return []Text{{strconv.Itoa(n) + ". " + r.Steps[n].Label, labelStyle}}
+}
+
+func (r *Recording) question(n int) slide {
+	texts := append(r.heading(n), Text{r.Steps[n].Question, captionStyle.Heavy()})
+	for _, option := range r.Steps[n].Options {
+		texts = append(texts, Text{"• " + option, captionStyle})
+	}
+	return slide{step: n - 1, shot: r.Steps[n-1].End, texts: texts, hold: readingTime(texts) + thinkingTime}
+}
+
+func (r *Recording) outcome(n int) slide {
+	step := r.Steps[n]
+	texts := append(r.heading(n), Text{step.Caption, captionStyle})
+	if len(step.Answers) > 0 {
+		answer := step.Settled + " " + tr.T("Answer: %s", strings.Join(step.Answers, "; "))
+		texts = append(texts, Text{answer, picture.Strong.In(picture.Good)})
+	}
+
+	hold := readingTime(texts)
+	if len(step.End.Output) > 0 {
+		hold += glanceTime
+	}
+	return slide{step: n, shot: step.End, texts: append(texts, step.End.Output...), hold: hold}
+}
+
+func (r *Recording) compose(slides []slide) (frames []Frame) {
+	title := []Text{{r.Title, titleStyle}}
+	top := 0.0
+	if r.Title != "" {
+		top = r.write(newCanvas(), padding, title)
+	}
+	var shotHeight, textHeight float64
+	for _, s := range slides {
+		shotHeight = max(shotHeight, s.shot.Height)
+		textHeight = max(textHeight, r.write(newCanvas(), 0, s.texts))
+	}
+	track := math.Ceil(top + shotHeight + paragraphGap)
+	size := scene.Size{W: r.Width, H: math.Ceil(track + textHeight + 2*padding)}
+
+	for _, s := range slides {
+		c := newCanvas()
+		c.Box(scene.Rect{W: size.W, H: size.H}, 0, picture.Paint{Fill: picture.Ground})
+		c.Box(scene.Rect{Y: track, W: size.W, H: size.H - track}, 0, picture.Paint{Fill: picture.Panel})
+		r.write(c, padding, title)
+		r.drawTrack(c, track, s.step)
+		r.write(c, track+trackHeight+padding, s.texts)
+		for _, shape := range s.shot.Shapes {
+			shape.At.Y += top
+			c.Shapes = append(c.Shapes, shape)
+		}
+		description := strings.TrimSpace(joined(slices.Concat(title, s.texts)) + " " + s.shot.Description)
+		frames = append(frames, Frame{scene.Picture{Shapes: c.Shapes, Size: size, Title: description}, s.hold})
+	}
+	return frames
+}
+
+// Bare returns the end of a step without its caption, for a document that has the caption as text.
+func (r *Recording) Bare(n int) scene.Picture {
+	shot := r.Steps[n].End
+	c := newCanvas()
+	bottom := r.write(c, max(shot.Height, padding), shot.Output)
+	size := scene.Size{W: r.Width, H: math.Ceil(bottom + padding)}
+	return scene.Picture{Shapes: append(c.Shapes, shot.Shapes...), Size: size, Title: shot.Description}
+}
+
+// newCanvas returns a canvas that draws behind a view.
+func newCanvas() *picture.Canvas {
+	c := &picture.Canvas{}
+	c.Shapes = []scene.Shape{{ID: "slide", Layer: scene.LayerLinks}}
+	return c
+}
+
+func (r *Recording) drawTrack(c *picture.Canvas, y float64, reached int) {
+	steps := max(len(r.Steps)-1, 1)
+	width := (r.Width + trackGap) / float64(steps)
+	for n := range steps {
+		paint := picture.Paint{Fill: picture.Rule}
+		if n < reached {
+			paint.Fill = picture.Data
+		}
+		c.Box(scene.Rect{X: float64(n) * width, Y: y, W: width - trackGap, H: trackHeight}, 0, paint)
+	}
+}
+
+// write draws texts from top downward, and returns where they end.
+func (r *Recording) write(c *picture.Canvas, top float64, texts []Text) float64 {
+	width := r.Width - 2*margin
+	y := top
+	for _, text := range texts {
+		lines := []string{text.Words}
+		draw := c.Preformatted
+		if !text.Style.Mono {
+			lines = wrap(text, width)
+			draw = c.Paragraph
+		}
+		for _, line := range lines {
+			if y-top > textMost {
+				return draw(margin, y, width, "…", text.Style)
+			}
+			y = draw(margin, y, width, line, text.Style)
+		}
+		if !text.Style.Mono && len(lines) > 0 {
+			y += paragraphGap
+		}
+	}
+	return y
+}
+
+// wrap also breaks words that are wider than a line, such as URLs and Chinese sentences, which Wrap would shorten.
+func wrap(text Text, width float64) []string {
+	var pieces []string
+	for word := range strings.FieldsSeq(text.Words) {
+		piece := ""
+		for _, letter := range word {
+			if text.Style.Width(piece+string(letter)) > width {
+				pieces = append(pieces, piece)
+				piece = ""
+			}
+			piece += string(letter)
+		}
+		pieces = append(pieces, piece)
+	}
+	return text.Style.Wrap(strings.Join(pieces, " "), width)
+}

@@ -1,0 +1,41 @@
+package registry_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/metrics"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// fsyncLabels returns the texts of the Metrics view, with only its fsync chart.
+func (u *user) fsyncLabels() (shown string) {
+	decoded, err := registry.Decode(u.frame)
+	if err != nil {
+		u.t.Fatal(err)
+	}
+	m := decoded.(*metrics.Model)
+	m.Charts = slices.DeleteFunc(m.Charts, func(c readings.Chart) bool { return !strings.Contains(c.Metric, "fsync") })
+	for _, l := range labelsOf(registry.Draw(m, u.frame, scene.Size{W: 390, H: 300}, nil)) {
+		shown += "|" + l.text
+	}
+	return shown + "|"
+}
+
+// TestASlowDiskStaysTheWorst has a disk so slow that some scrapes find no finished fsync.
+func TestASlowDiskStaysTheWorst(t *testing.T) {
+	u := open(t, "metrics")
+	u.run("config preset=etcd\ntimeout n3\nrun 1s\nload 5/s\nrun 5s\ndisk n2 slow 600\nrun 20s")
+	for range 120 {
+		u.run("run 250ms")
+		if shown := u.fsyncLabels(); !strings.Contains(shown, "|n2: ") || !strings.Contains(shown, "|n2|n1 n3|") {
+			t.Errorf("the chart shows %s", shown)
+		}
+	}
+	if u.run("crash n2\nrun 2s"); strings.Contains(u.fsyncLabels(), "|n2: ") {
+		t.Error("a member that is down has a value")
+	}
+}
