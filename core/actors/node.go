@@ -64,7 +64,9 @@ func (h *heartbeat) request(now sim.Time) kubeapi.Request {
 	case h.lease != nil:
 		return update(h.lease, h.lease.JSON().With(json.String(kubeapi.MicroTime(now)), "spec", "renewTime"))
 	default:
-		if r.Resource, r.Namespace = kubeapi.Leases, leaseNamespace; h.missing {
+		r.Resource = kubeapi.Leases
+		r.Namespace = leaseNamespace
+		if h.missing {
 			r.Verb, r.Name = kubeapi.Create, ""
 			r.Body = json.Fill(`{"metadata":{"name":$,"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":$,"uid":$}]},`+
 				`"spec":{"holderIdentity":$,"leaseDurationSeconds":40,"renewTime":$}}`,
@@ -88,7 +90,8 @@ func (h *heartbeat) take(now sim.Time, o *rest.Outcome) {
 	case o.Response.Object.Resource == kubeapi.Nodes:
 		h.node, h.report = o.Response.Object, now+reportInterval
 	default:
-		if h.lease = o.Response.Object; !read {
+		h.lease = o.Response.Object
+		if !read {
 			h.renew = now + renewInterval
 		}
 	}

@@ -78,7 +78,8 @@ func flagNumber(s *script.Setting, p Pair) (int64, error) {
 		}
 		n, show = int64(d), func(n int64) string { return Duration(sim.Time(n)) }
 	case s.Kind == script.Size && err != nil:
-		if n, err = ParseSize(p); err != nil {
+		n, err = ParseSize(p)
+		if err != nil {
 			return 0, err
 		}
 	case isTimer(s.Key) && (err != nil || n < 0):
@@ -100,7 +101,8 @@ func parseDuration(text string) (sum sim.Time, ok bool) {
 		unit := strings.TrimLeft(text, "0123456789.")
 		rest := strings.TrimLeft(unit, "hmsuµ")
 		part, err := sim.ParseTime(strings.ReplaceAll(text[:len(text)-len(rest)], "µ", "u"))
-		if sum += part; err != nil || sum < 0 {
+		sum += part
+		if err != nil || sum < 0 {
 			return 0, false
 		}
 		text = rest
@@ -171,10 +173,12 @@ func (c Config) MemberAt(h sim.Host, restarts script.EtcdFlags) (*etcd.Config, e
 			setNumber(m, key, n)
 		}
 	}
-	if m.CompactHashCheckTime = 0; hashCheck {
+	m.CompactHashCheckTime = 0
+	if hashCheck {
 		m.CompactHashCheckTime = hashCheckTime
 	}
-	if m.Tick, m.ElectionTicks, err = timers(p, flags); err != nil {
+	m.Tick, m.ElectionTicks, err = timers(p, flags)
+	if err != nil {
 		return nil, err
 	}
 	m.HeartbeatTicks = min(m.HeartbeatTicks, m.ElectionTicks/2)
@@ -258,7 +262,8 @@ func setCompaction(m *etcd.Config, flags script.EtcdFlags) (err error) {
 	if retention == "" {
 		return nil
 	}
-	if m.AutoCompaction, err = compact.Parse(mode, retention); err != nil {
+	m.AutoCompaction, err = compact.Parse(mode, retention)
+	if err != nil {
 		return Pair{"auto-compaction-retention", retention}.wants(
 			"hours or a duration such as 5m in periodic mode, or a number of revisions in revision mode")
 	}

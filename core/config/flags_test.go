@@ -46,7 +46,8 @@ func TestEveryFlagHasAnEffect(t *testing.T) {
 			got, _ := c.MemberAt(h, "")
 			usual, _ := plain.MemberAt(h, "")
 			moved := got.Sites.Of(h) != usual.Sites.Of(h) || c.FlagsOf(h, "").Get("data-dir") != ""
-			if got.Sites = nil; (moved || *got != *usual) != want {
+			got.Sites = nil
+			if (moved || *got != *usual) != want {
 				t.Errorf("n2.%s changes %v: %v", s.Key, h, !want)
 			}
 		}

@@ -18,7 +18,8 @@ func TestTheCompactionIntervalIsLimited(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if cfg.AutoCompaction.Every = script.TimeMax + 1; cfg.Validate() == nil {
+	cfg.AutoCompaction.Every = script.TimeMax + 1
+	if cfg.Validate() == nil {
 		t.Error("an interval longer than any run is accepted")
 	}
 }

@@ -31,7 +31,8 @@ func paste(t *testing.T, w *world.World, text string) (o outcome) {
 		for ; seen < w.Console().Printed().Len(); seen++ {
 			p := w.Console().Printed().Ref(seen)
 			stdout, stderr, exit := p.Text()
-			if o = (outcome{o.stdout + stdout, o.stderr + stderr, exit}); p.Done && p.ID == id {
+			o = outcome{o.stdout + stdout, o.stderr + stderr, exit}
+			if p.Done && p.ID == id {
 				return o
 			}
 		}

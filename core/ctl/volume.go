@@ -41,7 +41,8 @@ func replyVolume(body api.Body) (n int) {
 
 func eventVolume(events []Event) (n int) {
 	for _, e := range events {
-		if n += pairVolume(e.KV); e.Prev != nil {
+		n += pairVolume(e.KV)
+		if e.Prev != nil {
 			n += pairVolume(*e.Prev)
 		}
 	}

@@ -34,7 +34,8 @@ func encodeEntry(req *Request) (extra int, data []byte) {
 
 // decodeEntry is the inverse of encodeEntry. A shared value comes from the pool.
 func decodeEntry(e *raft.Entry, pool *filler.Pool) (id uint64, call api.Call, err error) {
-	if id, call, err = api.Decode(e.Data); err != nil {
+	id, call, err = api.Decode(e.Data)
+	if err != nil {
 		return 0, nil, err
 	}
 	if put, ok := call.(api.Put); ok && e.Extra > 0 {

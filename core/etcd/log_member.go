@@ -63,7 +63,8 @@ func (t *turn) logPublish(kind etcdlog.Kind) {
 	if kind == etcdlog.Published {
 		l.ID("cluster-id", t.applier.cluster.id)
 	}
-	if l.Span("publish-timeout", t.self.cfg.RequestTimeout()); kind == etcdlog.PublishFailed {
+	l.Span("publish-timeout", t.self.cfg.RequestTimeout())
+	if kind == etcdlog.PublishFailed {
 		l.Text("error", "context deadline exceeded")
 	}
 }

@@ -130,7 +130,8 @@ func (t *turn) logProbe(x *peer, who *identity, view *PeerView) {
 	if x.probedAt == x.statusAt {
 		return
 	}
-	if x.probedAt = x.statusAt; first {
+	x.probedAt = x.statusAt
+	if first {
 		return
 	}
 	for _, name := range []string{"ROUND_TRIPPER_RAFT_MESSAGE", "ROUND_TRIPPER_SNAPSHOT"} {
@@ -162,7 +163,8 @@ func (t *turn) logVersion(c *connection, who *identity, view *PeerView) {
 		reason = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 	}
 	if due := c.versionAt; due == 0 || t.now >= due {
-		if c.versionAt = t.now + wait; due == 0 {
+		c.versionAt = t.now + wait
+		if due == 0 {
 			return
 		}
 		if reason == "" {

@@ -124,7 +124,8 @@ func ParseInitialCluster(text string) (sites []Site, wrong string) {
 	if wrong != "" || len(members) == 0 {
 		return nil, wrong
 	}
-	if wrong = (Bootstrap{Name: members[0].name}).verify(members, members[0].urls); wrong != "" {
+	wrong = (Bootstrap{Name: members[0].name}).verify(members, members[0].urls)
+	if wrong != "" {
 		return nil, wrong
 	}
 	for _, m := range members {

@@ -48,7 +48,8 @@ func TestElleSeesEachWriteOnce(t *testing.T) {
 	}
 	var commands, want, got []string
 	for _, s := range steps {
-		if commands = append(commands, s[0]); s[1] != "left out" {
+		commands = append(commands, s[0])
+		if s[1] != "left out" {
 			want = append(want, s[1])
 		}
 	}

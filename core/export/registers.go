@@ -57,7 +57,8 @@ func (r *registers) invoke(call api.Call) (steps []step) {
 	switch c := call.(type) {
 	case api.Put:
 		k := r.key(c.Key)
-		if k.leased = k.leased || c.Lease != 0; hasSteps(c) {
+		k.leased = k.leased || c.Lease != 0
+		if hasSteps(c) {
 			w := &write{value: c.Value, number: len(k.puts[c.Value]) + 1}
 			k.puts[c.Value] = append(k.puts[c.Value], w)
 			return []step{{key: c.Key, write: w}}
@@ -134,7 +135,8 @@ func (r *registers) taken(call api.Call, body api.Body, revision int64, invoked 
 			k.existed = append(k.existed, s.found.ModRevision)
 		}
 	case api.DeleteReply:
-		if s.write.revision = revision; reply.Deleted == 0 { // it only saw that the key was absent
+		s.write.revision = revision
+		if reply.Deleted == 0 { // it only saw that the key was absent
 			s.write.revision, s = noEffect, step{key: s.key, reads: true}
 		}
 	default:
@@ -214,7 +216,8 @@ func (r *registers) deleteOf(key string, revision int64) (last *write, known boo
 	})
 	since := int64(0)
 	for _, w := range k.deletes {
-		if other = other || w.revision == 0; w.revision > since && w.revision <= revision {
+		other = other || w.revision == 0
+		if w.revision > since && w.revision <= revision {
 			last, since = w, w.revision
 		}
 	}

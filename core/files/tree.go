@@ -136,7 +136,8 @@ func (t *Tree) Copy(from, to string) *unsupported.Error {
 		if !Within(m.Path, from) {
 			continue
 		}
-		if m.Path = moved(m.Path); t.MemberAt(m.Path) != nil {
+		m.Path = moved(m.Path)
+		if t.MemberAt(m.Path) != nil {
 			return partOfMember(m.Path)
 		}
 		if m.InUse { // the process goes on, so starting from the copy would lose what it acknowledges from now on

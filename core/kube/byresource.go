@@ -47,7 +47,8 @@ func (l *counters) askedEtcd(c *call, failed bool) {
 		of = kubeapi.CustomResourceDefinitions.Type()
 	default:
 	}
-	if l.add(series{name: "etcd_requests_total", operation: operation}, of, 1); failed {
+	l.add(series{name: "etcd_requests_total", operation: operation}, of, 1)
+	if failed {
 		l.add(series{name: "etcd_request_errors_total", operation: operation}, of, 1)
 	}
 }

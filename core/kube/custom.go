@@ -45,10 +45,14 @@ func (s *Server) define(now sim.Time, c *call, crd *kubeapi.Object, out *Output)
 	t := s.storages.of((&kubeapi.Definition{UID: crd.UID}).Type())
 	if t != nil && t.of().Custom.Revision >= crd.Version {
 		r.Custom = t.of().Custom
-	} else if r.Custom = kubeapi.DefinitionOf(crd); t != nil {
-		t.feed.source.of = r.Type()
+	} else {
+		r.Custom = kubeapi.DefinitionOf(crd)
+		if t != nil {
+			t.feed.source.of = r.Type()
+		}
 	}
-	if c.req = &r; r.Custom.Version == "" {
+	c.req = &r
+	if r.Custom.Version == "" {
 		s.refuse(c, noSuchResource(), out)
 		return
 	}

@@ -67,7 +67,8 @@ func (s *Server) attach(c *call, next step, txn api.Txn, out *Output) {
 // lease or gets the error. The others reuse the lease if they can, and otherwise request another.
 func (s *Server) granted(now sim.Time, a *Answer, out *Output) {
 	reply, _ := a.Reply.Body.(api.LeaseGrantReply)
-	if s.eventLease.ask, s.eventLease.id = 0, reply.ID; a.Err != "" {
+	s.eventLease.ask, s.eventLease.id = 0, reply.ID
+	if a.Err != "" {
 		s.eventLease = eventLease{}
 	}
 	for i, c := range slices.DeleteFunc(slices.Clone(s.calls), func(c *call) bool { return c.step != stepLease }) {

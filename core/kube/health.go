@@ -63,7 +63,8 @@ func parseHealthQuery(address string) (q healthQuery, ok bool) {
 	}
 	for pair := range strings.SplitSeq(query, "&") {
 		name, value, _ := strings.Cut(pair, "=")
-		if q.verbose = q.verbose || name == "verbose"; name == "exclude" {
+		q.verbose = q.verbose || name == "verbose"
+		if name == "exclude" {
 			q.excluded = append(q.excluded, strings.TrimSpace(value))
 		}
 	}

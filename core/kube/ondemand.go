@@ -59,7 +59,8 @@ func (s *Server) whenStarted(now sim.Time, c *call, out *Output) {
 		s.dispatch(now, c, out)
 		return
 	}
-	if s.startStorage(now, of, out); s.storages.of(of).starting && !c.own() {
+	s.startStorage(now, of, out)
+	if s.storages.of(of).starting && !c.own() {
 		c.step, c.until = stepStarting, now+blockTimeout
 		return
 	}

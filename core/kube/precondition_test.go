@@ -42,7 +42,8 @@ func TestDeleteRechecksItsPreconditions(t *testing.T) {
 				if len(txn.Success) == 0 || raced {
 					return
 				}
-				if _, raced = txn.Success[0].(api.DeleteRange); raced {
+				_, raced = txn.Success[0].(api.DeleteRange)
+				if raced {
 					stored, _, _ := cluster.Store.Get(created.Key(), 0)
 					if c.precondition == "UID" {
 						stored.Value = strings.Replace(stored.Value, created.UID, "another", 1)

@@ -110,7 +110,8 @@ func DefinitionOf(crd *Object) *Definition {
 		if v.Get("served").Kind != json.IsTrue {
 			continue
 		}
-		if d.Served = append(d.Served, v.Get("name").Text); d.Version == "" || v.Get("storage").Kind == json.IsTrue {
+		d.Served = append(d.Served, v.Get("name").Text)
+		if d.Version == "" || v.Get("storage").Kind == json.IsTrue {
 			d.Version, d.HasStatus = v.Get("name").Text, v.Get("subresources").Has("status")
 			d.Columns = v.Get("additionalPrinterColumns")
 		}

@@ -25,7 +25,8 @@ func addressOf(address string, types []kubeapi.Type) (r kubeapi.Request, err err
 	parts := strings.Split(strings.Trim(path, "/"), "/")
 	switch parts[0] {
 	case "api", "apis":
-		if r, err = resourcePath(path, parts, types); err != nil {
+		r, err = resourcePath(path, parts, types)
+		if err != nil {
 			return r, err
 		}
 		return parameters(r, query)

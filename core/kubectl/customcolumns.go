@@ -69,7 +69,8 @@ func (c *customColumns) row(o json.Value) ([]string, error) {
 		for j, v := range values {
 			texts[j] = gojson.Print(v)
 		}
-		if row[i] = strings.Join(texts, ","); len(values) == 0 {
+		row[i] = strings.Join(texts, ",")
+		if len(values) == 0 {
 			row[i] = none
 		}
 	}

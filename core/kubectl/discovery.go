@@ -110,7 +110,8 @@ func (p *Process) expanded(arg string) string {
 				members = append(members, t.String())
 			}
 		}
-		if parts = append(parts, members...); len(members) == 0 {
+		parts = append(parts, members...)
+		if len(members) == 0 {
 			parts = append(parts, part)
 		}
 	}

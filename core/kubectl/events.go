@@ -100,7 +100,8 @@ func describeEvents(now sim.Time, description string, list []json.Value) string 
 // listEvents is kubectl events (pkg/cmd/events/events.go).
 func (p *Process) listEvents() {
 	r := kubeapi.Request{Verb: kubeapi.List, Resource: kubeapi.Events, Namespace: p.namespace}
-	if r.Limit = p.line.Number("chunk-size"); p.line.Bool("all-namespaces") {
+	r.Limit = p.line.Number("chunk-size")
+	if p.line.Bool("all-namespaces") {
 		r.Namespace = ""
 	}
 	if object := p.line.Text("for"); object != "" {
@@ -118,7 +119,8 @@ func (p *Process) listEvents() {
 	var kinds []string
 	for _, kind := range p.line.List("types") {
 		kind = strings.ToLower(kind)
-		if kinds = append(kinds, kind); kind != "normal" && kind != "warning" {
+		kinds = append(kinds, kind)
+		if kind != "normal" && kind != "warning" {
 			p.fail("valid --types are Normal or Warning")
 			return
 		}

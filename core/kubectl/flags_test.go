@@ -421,7 +421,8 @@ func TestRealCommandsAndFlags(t *testing.T) {
 		case baselines[command].line != "":
 			got := parsedFlags(command)
 			slices.Sort(got)
-			if slices.Sort(want); !slices.Equal(got, want) {
+			slices.Sort(want)
+			if !slices.Equal(got, want) {
 				t.Errorf("kubectl %s has the flags\n%v\nwant\n%v", command, got, want)
 			}
 		case command != "rollout" && command != "create secret" && !unsupported.Is(out.Stderr, out.Exit): // just groups

@@ -19,7 +19,8 @@ func nodeCells(now sim.Time, o json.Value) []string {
 		if c.Get("type").Text != "Ready" {
 			continue
 		}
-		if status = "NotReady"; c.Get("status").Text == "True" {
+		status = "NotReady"
+		if c.Get("status").Text == "True" {
 			status = "Ready"
 		}
 	}

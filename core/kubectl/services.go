@@ -107,7 +107,8 @@ func (p *Process) serviceFor(i item) (json.Value, error) {
 	default:
 		return spec, textError("cannot expose a " + strategy.About(i.resource).Kind())
 	}
-	if selector = p.labelsFlag("selector", selector); len(selector.Keys) == 0 {
+	selector = p.labelsFlag("selector", selector)
+	if len(selector.Keys) == 0 {
 		return spec, textError("couldn't retrieve selectors via --selector flag or introspection: the pod has no labels " +
 			"and cannot be exposed")
 	}

@@ -34,7 +34,8 @@ func (p *Process) sorted(objects []json.Value) ([]json.Value, error) {
 		if err != nil {
 			return nil, err
 		}
-		if list[i].object = o; len(values) > 0 {
+		list[i].object = o
+		if len(values) > 0 {
 			list[i].key, found = values[0], true
 		}
 		if key := list[i].key; len(objects) > 1 && key.Kind != json.IsNull && key.Kind != json.IsNumber &&

@@ -85,7 +85,8 @@ func (c *Challenge) Move(input string) (*Scene, error) {
 	}
 	var paced []script.Statement
 	for _, s := range step.Script {
-		switch paced = append(paced, s); s := s.(type) {
+		paced = append(paced, s)
+		switch s := s.(type) {
 		case script.Run, script.RunUntil:
 		case script.Do:
 			switch s.Command.(type) {
@@ -109,7 +110,8 @@ func (p *parser) challenge(s part) {
 	for i, line := range lines {
 		word, rest, _ := strings.Cut(strings.TrimSpace(strings.ReplaceAll(line, "\t", " ")), " ")
 		value := part{line: s.line + i, text: rest}
-		switch lines[i] = ""; word {
+		lines[i] = ""
+		switch word {
 		case "goal", "note", "fail":
 			for _, claim := range p.claims(value, 0) {
 				if claim.For > 0 {
@@ -123,18 +125,21 @@ func (p *parser) challenge(s part) {
 		case "settle":
 			for _, statement := range p.script(value, "run ", 0) {
 				wait, is := statement.(script.Run)
-				if c.settle = wait.For; !is {
+				c.settle = wait.For
+				if !is {
 					p.fail(value.line, "Expected a line such as: %s", "settle 3s")
 				}
 			}
 		case "offer":
 			shape, command, found := strings.Cut(rest, ": ")
-			if c.Offers = append(c.Offers, Offer{strings.TrimSpace(shape), strings.TrimSpace(command)}); !found {
+			c.Offers = append(c.Offers, Offer{strings.TrimSpace(shape), strings.TrimSpace(command)})
+			if !found {
 				p.fail(value.line, "Expected a line such as: %s", "offer n1: crash n1")
 			}
 		case "slider":
 			slider, valid := controls.Parse(line)
-			if c.Slider = &slider; !valid {
+			c.Slider = &slider
+			if !valid {
 				p.fail(value.line, "Expected a line such as: %s", "slider $factor Slowdown: [1] 2 5")
 			}
 		default:

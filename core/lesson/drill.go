@@ -90,7 +90,8 @@ func (p *parser) drill(s part, seed uint64) {
 
 func (p *parser) drillPart(s part) {
 	d := p.file.Drill
-	switch s.text = d.Fill(d.forCause(s.text)); s.name {
+	s.text = d.Fill(d.forCause(s.text))
+	switch s.name {
 	case "start":
 		p.file.Start = p.scene(s).Script
 	case "fault":

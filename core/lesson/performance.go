@@ -41,7 +41,8 @@ func (t *Taking) perform(r executor.Run, s *Scene) *Performance {
 func (p *Performance) Continue(turns int) (ended bool) {
 	for ; turns > 0; turns-- {
 		ended = p.executor.Continue(1)
-		if p.taking.Watch(p.run); !ended {
+		p.taking.Watch(p.run)
+		if !ended {
 			continue
 		}
 		if len(p.rest) == 0 {
@@ -52,7 +53,8 @@ func (p *Performance) Continue(turns int) (ended bool) {
 		given := len(p.run.World().Commanded())
 		p.executor.Begin(p.rest[0])
 		if _, is := p.rest[0].(script.Do); is {
-			if g.Text = p.step.Commands[len(p.Given)]; p.run.World().Console().Commands() < g.ID {
+			g.Text = p.step.Commands[len(p.Given)]
+			if p.run.World().Console().Commands() < g.ID {
 				g.ID = 0
 			}
 			if checks := p.Checks(); len(p.run.World().Commanded()) == given && len(checks) > 0 {
@@ -75,7 +77,8 @@ func (p *Performance) Output(g Given) (lines []string) {
 		if printed := all.Ref(i); printed.ID == g.ID {
 			stdout, stderr, _ := printed.Text()
 			for line := range strings.Lines(stdout + stderr) {
-				if line = strings.TrimRight(line, "\n "); line != "" && !strings.HasPrefix(line, `{"level":`) {
+				line = strings.TrimRight(line, "\n ")
+				if line != "" && !strings.HasPrefix(line, `{"level":`) {
 					lines = append(lines, line)
 				}
 			}

@@ -62,7 +62,8 @@ func (p *parser) scene(s part) Scene {
 	}
 	var err error
 	var errs script.Errors
-	if step.Script, err = shell.Script(strings.Join(lines, "\n")); errors.As(err, &errs) {
+	step.Script, err = shell.Script(strings.Join(lines, "\n"))
+	if errors.As(err, &errs) {
 		p.errs = append(p.errs, errs...)
 	}
 	for _, statement := range step.Script {

@@ -24,7 +24,8 @@ func (m *Monitor) LookAtServer(h sim.Host, s ServerSample) {
 		m.servers = append(m.servers, chunk.List[ServerSample]{})
 	}
 	list := &m.servers[h.Number()-1]
-	if list.Append(s); list.Len() >= samplesMost {
+	list.Append(s)
+	if list.Len() >= samplesMost {
 		var half chunk.List[ServerSample]
 		for k := (list.Len() + 1) % 2; k < list.Len(); k += 2 {
 			half.Append(list.At(k))

@@ -22,7 +22,8 @@ func drawInput(t *rapid.T) string {
 	text := "size=" + rapid.SampledFrom(Sizes[:]).Draw(t, "size").Name
 	for i := range Fields {
 		f, p := &Fields[i], Plan{}
-		if *f.in(&p) = drawValue(t, f.Key, 0); f.unit == period && rapid.IntRange(0, 3).Draw(t, "never") == 3 {
+		*f.in(&p) = drawValue(t, f.Key, 0)
+		if f.unit == period && rapid.IntRange(0, 3).Draw(t, "never") == 3 {
 			*f.in(&p) = 0
 		}
 		if rapid.Bool().Draw(t, "given") {
@@ -139,7 +140,8 @@ func TestSamplesEndAtPeak(t *testing.T) {
 		_, want := p.peak()
 		largest := int64(0)
 		for _, x := range p.samples() {
-			if largest = max(largest, x.File); x.InUse <= 0 || x.InUse > x.File {
+			largest = max(largest, x.File)
+			if x.InUse <= 0 || x.InUse > x.File {
 				t.Fatalf("%+v of %v", x, p)
 			}
 		}

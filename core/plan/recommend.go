@@ -55,7 +55,8 @@ const (
 // Recommend returns the cluster for a plan's workload. It needs no simulation.
 func Recommend(workload Plan) Recommendation {
 	p := workload
-	if p.Compaction = p.Retention; p.Nodes == 0 {
+	p.Compaction = p.Retention
+	if p.Nodes == 0 {
 		p.Compaction = min(p.Retention, sim.Hour) // etcd's periodic compactor runs at least hourly
 	}
 	top, file := p.peak()
@@ -107,7 +108,8 @@ func (p *Plan) chooseMachines(top contents, file int64) {
 	for withHeadroom(p.defragPause(top)) > int64(timeout) && p.DiskRate < tiers[len(tiers)-1].diskRate {
 		p.DiskRate += step
 	}
-	if p.Defrag = week; withHeadroom(p.defragPause(top)) > int64(timeout) {
+	p.Defrag = week
+	if withHeadroom(p.defragPause(top)) > int64(timeout) {
 		p.Defrag = 0
 	}
 	needed := p.memory(top, file, true) + listsAtOnce*p.listMemory()

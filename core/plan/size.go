@@ -168,7 +168,8 @@ func (p *Plan) samples() (list []Sample) {
 	for _, at := range slices.Compact(times) {
 		c := p.contentsAt(at)
 		inUse := min(c.bytes, top.bytes)
-		if file = min(max(file, p.fileFor(c)), most); p.Defrag > 0 && at%p.Defrag == 0 {
+		file = min(max(file, p.fileFor(c)), most)
+		if p.Defrag > 0 && at%p.Defrag == 0 {
 			file = inUse
 		}
 		list = append(list, Sample{at, file, inUse})

@@ -122,7 +122,8 @@ func (r *reader) restart(v *Verb) Command {
 			s.Kind == Switch && err != nil {
 			r.fail(w.col, "%q is not a valid value for %s.", value, name)
 		}
-		if flags = flags.With(s.Key, value); experimental == "" && strings.HasPrefix(name, "--experimental-") {
+		flags = flags.With(s.Key, value)
+		if experimental == "" && strings.HasPrefix(name, "--experimental-") {
 			experimental = name[2:]
 		}
 	}
@@ -130,7 +131,9 @@ func (r *reader) restart(v *Verb) Command {
 	c, _ := r.build(v.Name, r.options(v.Name, v.flags)).(Restart)
 	r.done()
 	c.Cluster = cluster
-	if c.Flags, c.Experimental = flags, experimental; flags != "" && !strings.HasPrefix(string(c.Member), "n") {
+	c.Flags = flags
+	c.Experimental = experimental
+	if flags != "" && !strings.HasPrefix(string(c.Member), "n") {
 		r.fail(1, "Only a member takes etcd's flags. Use a name such as n1.")
 	}
 	return c

@@ -66,7 +66,8 @@ func isFlagWord(w word) bool { return !w.quoted && strings.HasPrefix(w.text, "-"
 func join(list []word) string {
 	texts := make([]string, len(list))
 	for i, w := range list {
-		if texts[i] = w.text; w.quoted || w.text != "<<<" {
+		texts[i] = w.text
+		if w.quoted || w.text != "<<<" {
 			texts[i] = quote(w.text)
 		}
 	}

@@ -69,7 +69,8 @@ func alternatives(text string) (list []string) {
 		format = "%0" + strconv.Itoa(min(max(len(from), len(to)), 20)) + "d"
 	}
 	for n := ends[0]; ; n += min(max(ends[1]-n, -1), 1) {
-		if list = append(list, fmt.Sprintf(format, n)); n == ends[1] || len(list) > roundsMost {
+		list = append(list, fmt.Sprintf(format, n))
+		if n == ends[1] || len(list) > roundsMost {
 			return list
 		}
 	}

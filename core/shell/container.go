@@ -92,9 +92,12 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 			m.argv = []string{open} // It may be a flag such as --volume=$DIR, so the command is not known yet.
 			return true
 		}
-		if isFlag := len(arg) > 1 && arg[0] == '-'; named && (!isFlag || c.runtime != "kubectl") {
+		isFlag := len(arg) > 1 && arg[0] == '-'
+		if named && (!isFlag || c.runtime != "kubectl") { // Only kubectl takes flags after the container's name.
 			break
-		} else if args = args[1:]; !isFlag {
+		}
+		args = args[1:]
+		if !isFlag {
 			if arg != "compose" && arg != "container" {
 				c.name, named = arg, true
 			}

@@ -53,7 +53,8 @@ func (c *carrier) du(args []string, s streams) bool {
 		parent, isPattern := strings.CutSuffix(name, "*")
 		full := c.absolute(parent)
 		var ended bool
-		if u.host, ended = c.files(probe.Question{Path: full}); !ended {
+		u.host, ended = c.files(probe.Question{Path: full})
+		if !ended {
 			return false
 		}
 		switch children := u.host.children(full); {
@@ -68,7 +69,8 @@ func (c *carrier) du(args []string, s streams) bool {
 			sum += u.walk(full, name, 0)
 		}
 	}
-	if c.status = exit; total {
+	c.status = exit
+	if total {
 		u.print(sum, "total")
 	}
 	return true

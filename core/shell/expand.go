@@ -23,7 +23,8 @@ func (c *carrier) fields(words []word) (argv []string, ended bool) {
 			continue
 		}
 		if len(list) == 1 && w.hasWildcard() {
-			if list, ended = c.glob(list[0]); !ended {
+			list, ended = c.glob(list[0])
+			if !ended {
 				return nil, false
 			}
 		}
@@ -161,7 +162,8 @@ func (c *carrier) part(p *part) (text string, ended bool) {
 			return c.lastJob()
 		}
 		if p.op != "" { // chosen leaves only a ${name:?text} that is not set
-			if text, ended = c.value(p.other); ended {
+			text, ended = c.value(p.other)
+			if ended {
 				c.abandon(1, "sh: "+p.text+": "+cmp.Or(text, "parameter null or not set")+"\n")
 				c.quits, c.fails = true, true
 			}
@@ -171,7 +173,8 @@ func (c *carrier) part(p *part) (text string, ended bool) {
 	case sum:
 		text := p.text
 		if p.other != nil { // it has commands in it
-			if text, ended = c.value(p.other); !ended {
+			text, ended = c.value(p.other)
+			if !ended {
 				return "", false
 			}
 		}
@@ -200,7 +203,8 @@ func (c *carrier) part(p *part) (text string, ended bool) {
 
 // bounded refuses text once the item has made too much of it.
 func (c *carrier) bounded(text string) string {
-	if c.made += len(text); c.made > outputMost && text != "" {
+	c.made += len(text)
+	if c.made > outputMost && text != "" {
 		c.refuse(tooMuchText())
 		return ""
 	}

@@ -72,7 +72,8 @@ func (c *carrier) fileProgram(program string, args []string, s streams) (ended b
 		switch letter := letterOf(program, a.flag); {
 		case a.flag == "":
 			matches, ended := c.expandBare(a.value)
-			if names = append(names, matches...); !ended {
+			names = append(names, matches...)
+			if !ended {
 				return false
 			}
 		case letter != "":
@@ -242,7 +243,10 @@ func (f *fileCommand) transfer(name, target string, isFile bool, there *Host) bo
 	from, to := f.absolute(name), f.absolute(target)
 	topic, cannot, done := probe.Move, "cannot move '"+name+"' to '"+target+"': ", "renamed "
 	if f.program == "cp" {
-		if topic, cannot, done = probe.Copy, "cannot create directory '"+target+"': ", ""; isFile {
+		topic = probe.Copy
+		cannot = "cannot create directory '" + target + "': "
+		done = ""
+		if isFile {
 			cannot = "cannot create regular file '" + target + "': "
 		}
 	}

@@ -77,7 +77,8 @@ func parseSearch(args []string) (q fileSearch, ok bool) {
 			args = nil
 		default:
 			var test fileTest
-			if test, args = parseTest(args); test == nil {
+			test, args = parseTest(args)
+			if test == nil {
 				return q, false
 			}
 			tests = append(tests, test)

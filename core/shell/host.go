@@ -32,7 +32,8 @@ func (h *Host) name(member int) string {
 
 // host asks for the state of the machine. It reports false while there is no answer.
 func (c *carrier) host(w Wanted) (Host, bool) {
-	if w.Host = true; w.Question == nil && c.member != 0 {
+	w.Host = true
+	if w.Question == nil && c.member != 0 {
 		w.Question = &probe.Question{Topic: probe.Files, Member: c.member, Path: "/"}
 	}
 	defer func(status int) { c.status = status }(c.status)
@@ -205,7 +206,8 @@ func (c *carrier) match(pattern string) (names []string, ended bool) {
 			names = append(names, strings.Join(slices.Concat(written[:first], parts[depth+1-len(written)+first:]), "/"))
 		}
 	}
-	if slices.Sort(names); names == nil {
+	slices.Sort(names)
+	if names == nil {
 		names = []string{pattern}
 	}
 	return slices.Compact(names), ended

@@ -35,7 +35,8 @@ func (f logFilter) apply(lines []etcdlog.Line, now sim.Time) []etcdlog.Line {
 // setTail and setSince report whether they understand the value.
 func (f *logFilter) setTail(value string) bool {
 	n, err := strconv.Atoi(value)
-	if f.tail = n; value == "all" {
+	f.tail = n
+	if value == "all" {
 		f.tail = -1
 	}
 	return err == nil || value == "all"
@@ -104,7 +105,8 @@ func (c *carrier) journalctl(args []string, s streams) bool {
 	lines := filter.apply(slices.DeleteFunc(slices.Clone(a.Lines), func(l etcdlog.Line) bool {
 		return pattern != "" && !strings.Contains(strings.ToLower(l.String()), pattern)
 	}), a.Now)
-	if c.status = 0; len(lines) == 0 && format != "cat" {
+	c.status = 0
+	if len(lines) == 0 && format != "cat" {
 		s.out.WriteString("-- No entries --\n")
 	} else if reverse {
 		slices.Reverse(lines)
@@ -220,7 +222,8 @@ func (c *carrier) printLog(q *logsQuery, p probe.Process, h *Host, s streams) bo
 	}
 	pod, start := p.Program+"-"+h.name(p.Member), a.Start
 	if q.previous && p.Running {
-		if start--; start == 0 {
+		start--
+		if start == 0 {
 			c.complain(&s, 1, `Error from server (BadRequest): previous terminated container "`+p.Program+`" in pod "`+pod+
 				`" not found`)
 			return true

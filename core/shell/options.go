@@ -23,7 +23,8 @@ func (c *carrier) set(args []string) {
 	}
 	for len(args) > 0 {
 		flags := args[0]
-		if args = args[1:]; len(flags) < 2 || flags[0] != '-' && flags[0] != '+' {
+		args = args[1:]
+		if len(flags) < 2 || flags[0] != '-' && flags[0] != '+' {
 			c.setOption(flags, flags, false)
 			continue
 		}
@@ -41,7 +42,8 @@ func (c *carrier) set(args []string) {
 func (c *carrier) setOption(written, name string, on bool) {
 	switch name {
 	case "e", "errexit":
-		if c.mode = GoesOn; on {
+		c.mode = GoesOn
+		if on {
 			c.mode = Stops
 		}
 	case "u", "nounset":

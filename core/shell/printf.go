@@ -61,7 +61,8 @@ func readDirective(text string) directive {
 	for ; d.size < len(text) && (text[d.size] == '-' || text[d.size] == '0'); d.size++ {
 		d.left, d.zero = d.left || text[d.size] == '-', d.zero || text[d.size] == '0'
 	}
-	if d.width = number(); strings.HasPrefix(text[d.size:], ".") {
+	d.width = number()
+	if strings.HasPrefix(text[d.size:], ".") {
 		d.size++
 		d.cut = number()
 	}

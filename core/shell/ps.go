@@ -85,7 +85,8 @@ func (c *carrier) ps(argv []string, s streams) bool {
 		return false
 	}
 	if member, exact := memberOf(q.name, &h); exact { // the filter names a member: list its machine
-		if h.Member = member; member > len(h.Running) {
+		h.Member = member
+		if member > len(h.Running) {
 			h.Member = 0
 		}
 	}

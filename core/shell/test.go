@@ -40,7 +40,8 @@ func (c *carrier) test(argv []string, s streams) (ended bool) {
 		var n [2]int64
 		for i := range n {
 			var err error
-			if n[i], err = strconv.ParseInt(strings.TrimSpace(args[2*i]), 10, 64); err != nil {
+			n[i], err = strconv.ParseInt(strings.TrimSpace(args[2*i]), 10, 64)
+			if err != nil {
 				c.complain(&s, exitUsage, argv[0]+": "+args[2*i]+": integer expression expected")
 				return true
 			}
@@ -50,7 +51,8 @@ func (c *carrier) test(argv []string, s streams) (ended bool) {
 		c.refuse(&unsupported.Error{What: "the test " + strings.Join(args, " "),
 			Instead: "Use one of -f -s -d -e -n -z = != -eq -ne -lt -le -gt -ge, and join tests with && or ||."})
 	}
-	if c.status = 0; holds == not {
+	c.status = 0
+	if holds == not {
 		c.status = 1
 	}
 	return ended

@@ -28,7 +28,8 @@ func (v *variables) command(c *command) {
 	}
 	declares := false
 	for i, w := range c.words {
-		if v.word(w); len(w) == 0 {
+		v.word(w)
+		if len(w) == 0 {
 			continue
 		}
 		name, _, _ := strings.Cut(w[0].text, "=")
@@ -38,7 +39,8 @@ func (v *variables) command(c *command) {
 		declares = declares || i == 0 && (name == "export" || name == "readonly" || name == "read")
 	}
 	for _, d := range c.redirects {
-		if v.word(d.target); d.body != nil {
+		v.word(d.target)
+		if d.body != nil {
 			v.word(*d.body)
 		}
 	}

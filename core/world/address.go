@@ -62,7 +62,8 @@ func (r *resolver) resolve(texts []string) []sim.Host {
 	}
 	for i, a := range list {
 		if !known[i] {
-			if hosts[i], known[i] = r.known(a, list); !known[i] { // it may be listed twice
+			hosts[i], known[i] = r.known(a, list)
+			if !known[i] { // it may be listed twice
 				hosts[i] = r.adopt(a, list, hosts)
 			}
 		}

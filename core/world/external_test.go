@@ -90,7 +90,8 @@ func (p *program) checkReplay() {
 	again.Advance(p.w.Now()/2, 1<<30)
 	clone := again.Clone()
 	for _, w := range []*World{again, clone} {
-		if w.Advance(p.w.Now(), 1<<30); w.Hash() != p.w.Hash() {
+		w.Advance(p.w.Now(), 1<<30)
+		if w.Hash() != p.w.Hash() {
 			p.t.Errorf("the replay has hash %x, and the run %x", w.Hash(), p.w.Hash())
 		}
 	}

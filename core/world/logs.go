@@ -68,7 +68,8 @@ func (w *cluster) keepLogs(h sim.Host, out *etcd.Output, record uint64) {
 		}
 		list.Append(line)
 	}
-	if out.Logs = out.Logs[:0]; !w.logs.all && list.Len()-list.First() > LogLinesKept {
+	out.Logs = out.Logs[:0]
+	if !w.logs.all && list.Len()-list.First() > LogLinesKept {
 		list.DropFront(list.Len() - LogLinesKept)
 	}
 }
@@ -93,7 +94,8 @@ func (w *cluster) logPeers(now sim.Time, record uint64) {
 func (w *cluster) peerView(now sim.Time, from, to sim.Host) (v etcd.PeerView) {
 	m, other := w.member(from), w.member(to)
 	skew := w.machine(from).clockOffset(now) - w.machine(to).clockOffset(now)
-	switch v.Skew = max(skew, -skew); {
+	v.Skew = max(skew, -skew)
+	switch {
 	case other.Paused() || w.net.Cut(from, to) || w.net.Cut(to, from):
 		v.Reach = etcd.Hangs
 		v.TimedOut = other.Up() && w.machine(from).links[to.Number()] < 0

@@ -45,7 +45,8 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 		if !q.Tried {
 			reads = nil
 		}
-		if a.Refused = !w.member(h).Up(); !a.Refused {
+		a.Refused = !w.member(h).Up()
+		if !a.Refused {
 			a.Response = w.member(h).ServeHTTP(w.now, q.Path, reads, &out)
 			w.keepLogs(h, &out, 0)
 		}

@@ -111,7 +111,8 @@ func errorOf(t *testing.T, w *world.World, call api.Call, endpoint script.Name) 
 		t.Fatal(err)
 	}
 	w.Advance(w.Now()+10*sim.Second, ever)
-	if history = w.Observer().History(); history.Len() != first+1 {
+	history = w.Observer().History()
+	if history.Len() != first+1 {
 		t.Fatalf("%d operations have ended, want 1", history.Len()-first)
 	}
 	return history.At(first).Err

@@ -105,7 +105,8 @@ func (w *cluster) changeFiles(q *probe.Question, at place) (refusal *unsupported
 	default:
 		refusal = t.Copy(from, to)
 	}
-	if refusal = cmp.Or(refusal, t.Excess()); refusal != nil {
+	refusal = cmp.Or(refusal, t.Excess())
+	if refusal != nil {
 		return refusal
 	}
 	if w.cfg.Hosts != "" {

@@ -192,7 +192,8 @@ func (s *Sampler) Add(list *[]Line, at sim.Time, kind Kind) *Line {
 	if second := at / sim.Second; second != s.second {
 		*s = Sampler{second: second}
 	}
-	if s.counts[kind]++; s.counts[kind] == 2*first {
+	s.counts[kind]++
+	if s.counts[kind] == 2*first {
 		s.counts[kind] = first
 	}
 	if s.counts[kind] > first {

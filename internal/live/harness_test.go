@@ -46,7 +46,8 @@ func start(t *testing.T, change ...func(*Options)) *cluster {
 	}
 
 	var err error
-	if c.Instance, err = Open(o); err != nil {
+	c.Instance, err = Open(o)
+	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())

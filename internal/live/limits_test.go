@@ -55,7 +55,8 @@ func TestAFloodOfWatchesEndsItsStream(t *testing.T) {
 
 	var err error
 	for created := 0; err == nil; created++ {
-		if _, err = stream.Recv(); created > realtime.WatchesMax {
+		_, err = stream.Recv()
+		if created > realtime.WatchesMax {
 			t.Fatalf("%d watches were created", created)
 		}
 	}

@@ -19,7 +19,8 @@ func replay(t *testing.T, text string) *recording.Reader {
 	check(t, r.Read(text))
 	check(t, r.Close())
 	w := must(world.New(*r.Config, r.Tape))
-	if w.Advance(r.Known, 1<<30); r.End == nil || !r.End.Matches(w) {
+	w.Advance(r.Known, 1<<30)
+	if r.End == nil || !r.End.Matches(w) {
 		t.Errorf("the recording ends with %+v, and its replay with %+v", r.End, recording.EndOf(w))
 	}
 	return &r

@@ -158,7 +158,8 @@ func TestFiguresShareAWorkerAndRestOutOfSight(t *testing.T) {
 	p.Wait("the far figure", "says(far, 'Database file')")
 	p.Settle()
 	before := drive.Eval[int](p, ticks)
-	if p.Advance(2 * time.Second); drive.Eval[int](p, ticks) != before {
+	p.Advance(2 * time.Second)
+	if drive.Eval[int](p, ticks) != before {
 		t.Error("a figure plays out of sight")
 	}
 	drive.Eval[bool](p, "(scrollTo(0, 0), true)")

@@ -76,7 +76,8 @@ func TestGuideSearchAndLinks(t *testing.T) {
 	t.Parallel()
 	s := scope{chromium.Open(t, site.URL+"guide/vi/errors/", drive.Setting{}), t}
 	const indexLoaded = "performance.getEntriesByType('resource').some(r => r.name.includes('search'))"
-	if s.See("h1", "Khắc phục"); drive.Eval[bool](s.Page, indexLoaded) {
+	s.See("h1", "Khắc phục")
+	if drive.Eval[bool](s.Page, indexLoaded) {
 		t.Error("search was loaded before anyone asked for it")
 	}
 	s.Press("/")

@@ -49,7 +49,8 @@ func TestSnapshotSpeed(t *testing.T) {
 		var names []string
 		results := map[string][]float64{}
 		add := func(what string, value float64) {
-			if results[what] = append(results[what], value); len(results[what]) == 1 {
+			results[what] = append(results[what], value)
+			if len(results[what]) == 1 {
 				names = append(names, what)
 			}
 		}
@@ -70,7 +71,8 @@ func TestSnapshotSpeed(t *testing.T) {
 				time.Sleep(2 * time.Second) // The reader loads while a person looks for the file.
 				before, most := browserMegabytes(), 0.0
 				for p.Drop(at, file); !drive.Eval[bool](p, "'verified' in times"); time.Sleep(500 * time.Millisecond) {
-					if most = max(most, browserMegabytes()); drive.Eval[bool](p,
+					most = max(most, browserMegabytes())
+					if drive.Eval[bool](p,
 						"Boolean(document.querySelector('.snap-error:not(:empty), .snap-state.failed'))") {
 						t.Fatal(p.Text("#inspector"))
 					}

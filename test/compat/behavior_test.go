@@ -64,7 +64,8 @@ func checkOutputValues(t *testing.T, dir string) {
 			want = strings.Replace(want, "state 0c42eb9690c39ada", "state 6f808018d95be49b", 1)
 		}
 		got := output(t, "hash "+scripts+name)
-		if got = strings.Replace(got, scripts, "", 1); got != want+"\n" {
+		got = strings.Replace(got, scripts, "", 1)
+		if got != want+"\n" {
 			t.Errorf("got  %swant %s", got, want)
 		}
 	}

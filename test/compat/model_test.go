@@ -86,7 +86,8 @@ func currentModelState(t *testing.T) modelState {
 		s.golden[f[4]] = ledger.Hashes{Journal: f[1], State: f[3]}
 	}
 	var err error
-	if s.recorded, err = ledger.Read(ledgerPath(s.model)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	s.recorded, err = ledger.Read(ledgerPath(s.model))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		t.Fatal(err)
 	}
 	return s

@@ -67,7 +67,8 @@ func TestUncorrectedRunsKeepTheirHashes(t *testing.T) {
 			return c.Name == e.Name && c.Hashes == e.Hashes && c.Trail == e.Trail
 		})
 		if changed { // The script may have been edited since, so replay the run itself.
-			if changed, err = e.Changed(true); err != nil {
+			changed, err = e.Changed(true)
+			if err != nil {
 				t.Fatalf("%s: %v", e.Name, err)
 			}
 		}

@@ -22,7 +22,8 @@ func replay(t *testing.T, w *world.World) *world.World {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err = link.Decode(text, nil); err != nil {
+	r, err = link.Decode(text, nil)
+	if err != nil {
 		t.Fatal(err)
 	}
 	var pairs []config.Pair

@@ -95,7 +95,8 @@ func (m *member) print(moment string) {
 	m.ctl("snapshot", "save", "copy.db")
 	file, readErr := os.ReadFile(filepath.Join(m.dir, "copy.db"))
 	db, err := snapshot.Read(bytes.NewReader(file), int64(len(file)), snapshot.Options{})
-	if m.err = errors.Join(m.err, readErr, err); m.err != nil {
+	m.err = errors.Join(m.err, readErr, err)
+	if m.err != nil {
 		return
 	}
 	letters := [snapshot.PageKinds]string{snapshot.FreePage: ".", snapshot.StructurePage: "t",

@@ -56,7 +56,8 @@ func TestARoomSavedWithoutAssignmentsKeepsItsLesson(t *testing.T) {
 		Choices: []choice{{"finished before", 0}}},
 		map[string]any{"Polls": []Poll{{*yesOrNo, []int{1, 2}}}, "AskID": "ask", "RunIDs": nil})
 	var err error
-	if l.room, err = Restore(l.now, saved, isTeacher); err != nil {
+	l.room, err = Restore(l.now, saved, isTeacher)
+	if err != nil {
 		t.Fatal(err)
 	}
 	l.restart()

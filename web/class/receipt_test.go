@@ -60,7 +60,8 @@ func (l *lesson) delivers(conn int, q Request, d Delivery, want Code) {
 func (l *lesson) restart() {
 	l.Helper()
 	var err error
-	if l.room, err = Restore(l.now, l.room.Save(), isTeacher); err != nil {
+	l.room, err = Restore(l.now, l.room.Save(), isTeacher)
+	if err != nil {
 		l.Fatal(err)
 	}
 	l.say(teacherConn, Request{Kind: Enter, Key: secret})

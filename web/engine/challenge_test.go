@@ -116,7 +116,8 @@ func TestAStepAcceptsOtherSpellings(t *testing.T) {
 		line string
 	}{{"D4", 7, "restart n1"}, {"C2", 3, "etcdctl get size"}, {"D3", 1, "etcdctl --endpoints=n1:2379 put image v1"}} {
 		l := at(t, c.id, c.page)
-		if l.tries(typedMove(c.line)); l.card().Directed.Ahead {
+		l.tries(typedMove(c.line))
+		if l.card().Directed.Ahead {
 			t.Errorf("%s does not accept %s", c.id, c.line)
 		}
 	}

@@ -24,7 +24,8 @@ func TestExcerpt(t *testing.T) {
 func answers(e *Engine, actions ...wire.Action) (last wire.Line, file wire.File) {
 	for working := true; working; actions = nil {
 		r, _ := e.Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true, Actions: actions})
-		if working = r.Frame.Playback.Working != ""; len(r.Lines) > 0 {
+		working = r.Frame.Playback.Working != ""
+		if len(r.Lines) > 0 {
 			last = r.Lines[len(r.Lines)-1]
 		}
 		file.Text += r.File.Text

@@ -47,12 +47,14 @@ func TestAPredictionIsGradedAfterASliderHasMoved(t *testing.T) {
 func TestAPredictionIsAboutTheInitialValues(t *testing.T) {
 	l, five := takes(t, lessonOf(t, "Q1")), wire.Action{Kind: wire.Choose, Text: "members", N: 2}
 	members := func() int { return len(l.engine.run.World().Members()) }
-	if l.arrives(five); members() != 3 || len(l.card().Controls) > 0 {
+	l.arrives(five)
+	if members() != 3 || len(l.card().Controls) > 0 {
 		t.Errorf("the question is asked about %d members, with %+v", members(), l.card().Controls)
 	}
 	l.says("choose", 2)
 	l.turns()
-	if l.arrives(five); members() != 5 || !l.card().Directed.Varied {
+	l.arrives(five)
+	if members() != 5 || !l.card().Directed.Varied {
 		t.Errorf("after the question: %d members, %+v", members(), l.card().Directed)
 	}
 	l.arrives(wire.Action{Kind: wire.InLesson, Verb: wire.LessonBack})

@@ -132,7 +132,8 @@ func TestADirectedLessonCanBeTypedLeftAndResumed(t *testing.T) {
 	if l.now() != 1000 || l.card().Act != want.Act {
 		t.Errorf("rewound to %v, the result is %q", l.now(), l.card().Act)
 	}
-	if l.arrives(wire.Action{Kind: wire.Seek, N: int64(2 * end)}); l.now() != end {
+	l.arrives(wire.Action{Kind: wire.Seek, N: int64(2 * end)})
+	if l.now() != end {
 		t.Errorf("the run went on to %v, beyond its step", l.now())
 	}
 

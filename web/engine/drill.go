@@ -116,7 +116,8 @@ func (e *Engine) verify() {
 	}, Then: func() {
 		t.Given = append(t.Given, e.run.World().Commanded()[given:]...)
 		s.lost, s.lostForGood = s.ledger.Lost(e.run.World())
-		if t.Playing, t.Passed = false, t.JudgeWith(t.Performance, s.ledger); t.Done() {
+		t.Playing, t.Passed = false, t.JudgeWith(t.Performance, s.ledger)
+		if t.Done() {
 			e.debrief()
 		}
 	}}
@@ -125,7 +126,9 @@ func (e *Engine) verify() {
 // debrief ends a drill, and shows what was hidden.
 func (e *Engine) debrief() {
 	t := e.learns.Taken
-	if t.Step, t.Committed = wire.Explain, true; t.Solved() {
+	t.Step = wire.Explain
+	t.Committed = true
+	if t.Solved() {
 		e.learns.Learn(t.File().ID)
 	}
 	e.play.Playing, e.play.Speed = false, wire.Adaptive

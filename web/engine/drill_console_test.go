@@ -36,10 +36,12 @@ func TestDeletingManyEvents(t *testing.T) {
 	if n := strings.Count(shown, "c1 · "+command); n != 1 || strings.Count(shown, "deleted") < 2 || !running {
 		t.Errorf("the command is named %d times, and running is %v", n, running)
 	}
-	if shown, _ = l.reads("etcdctl alarm list", 2); !strings.Contains(shown, "NOSPACE \nc1 · "+command) {
+	shown, _ = l.reads("etcdctl alarm list", 2)
+	if !strings.Contains(shown, "NOSPACE \nc1 · "+command) {
 		t.Errorf("after another command's output, the console shows %q", shown)
 	}
-	if _, running = l.reads("", 50); running { // After its last line, kubectl checks that each Event is gone.
+	_, running = l.reads("", 50)
+	if running { // After its last line, kubectl checks that each Event is gone.
 		t.Error("the command does not end")
 	}
 }
@@ -76,7 +78,8 @@ func TestAFailedReadIsNotCalledALoss(t *testing.T) {
 	l.types("restart n2")
 	l.reads("", 10)
 	l.reads("etcdctl del /config/image", 5)
-	if l.handsBack(0); l.card().Drill.Unread || l.card().Drill.Lost == nil {
+	l.handsBack(0)
+	if l.card().Drill.Unread || l.card().Drill.Lost == nil {
 		t.Errorf("a key is gone, but the checks give %+v", l.card().Drill)
 	}
 }
@@ -113,7 +116,8 @@ func TestTimelineTellsChecksFromTheUsersCommands(t *testing.T) {
 		var labels []string
 		for _, m := range l.tick(0).Frame.Timeline.Marks {
 			if m.At > began && !strings.HasSuffix(m.Label, "elected") {
-				if labels = append(labels, m.Label); m.Yours != (m.Label == "alarm list") {
+				labels = append(labels, m.Label)
+				if m.Yours != (m.Label == "alarm list") {
 					t.Errorf("after %d reloads, the timeline has %+v", i, m)
 				}
 			}
@@ -127,7 +131,8 @@ func TestTimelineTellsChecksFromTheUsersCommands(t *testing.T) {
 func TestAFailedCheckMentionsTheAlarm(t *testing.T) {
 	for _, id := range []string{"O2", "O7", "O8"} {
 		l := onCallIn(t, id, 1)
-		if l.handsBack(0); l.card().Goal[0].Met || !strings.Contains(l.card().Goal[0].Text, "alarm") {
+		l.handsBack(0)
+		if l.card().Goal[0].Met || !strings.Contains(l.card().Goal[0].Text, "alarm") {
 			t.Errorf("%s has the checks %+v", id, l.card().Goal)
 		}
 	}
@@ -149,7 +154,8 @@ func TestOnlyTheSlowDiskLogsSlowFdatasync(t *testing.T) {
 func TestAnAlarmDoesNotCountAsStoppingTheGrowth(t *testing.T) {
 	l := onCallIn(t, "O7", 1)
 	l.types("export ETCDCTL_ENDPOINTS=n1:2379")
-	if l.handsBack(0); l.card().Goal[1].Met {
+	l.handsBack(0)
+	if l.card().Goal[1].Met {
 		t.Errorf("%q holds before any repair", l.card().Goal[1].Text)
 	}
 	if shown, _ := l.reads("requests remove --client c3", 1); !strings.Contains(shown, "Done.") {
@@ -178,11 +184,13 @@ func TestTheDebriefExplainsAnAlertThatOutlastsTheRepair(t *testing.T) {
 		t.Error("an alert is called a leftover before the repair")
 	}
 	l.types(l.drill().Repair.Commands...)
-	if l.handsBack(l.drill().Cause); l.card().Drill.Alert != "etcdHighNumberOfFailedGRPCRequests" {
+	l.handsBack(l.drill().Cause)
+	if l.card().Drill.Alert != "etcdHighNumberOfFailedGRPCRequests" {
 		t.Errorf("the debrief has %+v", l.card().Drill)
 	}
 	l.do("run 8m")
-	if l.tick(time.Second); !l.card().Drill.Moved {
+	l.tick(time.Second)
+	if !l.card().Drill.Moved {
 		t.Errorf("the checks' leader changes are not explained: %+v", l.card().Drill)
 	}
 }

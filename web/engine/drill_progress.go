@@ -55,7 +55,8 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 func (e *Engine) measureEffort() {
 	l, s, w := &e.learns, &e.learns.shift, e.run.World()
 	took := max(w.Now()-l.began-l.Taken.CheckTime(e.run), 0)
-	if s.effort.Seconds = int(took / sim.Second); s.counted == len(w.Commanded()) {
+	s.effort.Seconds = int(took / sim.Second)
+	if s.counted == len(w.Commanded()) {
 		return
 	}
 	s.counted, s.effort.Commands = len(w.Commanded()), 0

@@ -26,7 +26,8 @@ func (l *learner) waits(seconds int) {
 	l.t.Helper()
 	end := l.now() + sim.Time(seconds)*sim.Second
 	for i := 0; l.now() < end; i++ {
-		if l.tick(100 * time.Millisecond); i > 10_000 {
+		l.tick(100 * time.Millisecond)
+		if i > 10_000 {
 			l.t.Fatal("time does not pass")
 		}
 	}
@@ -47,7 +48,8 @@ func (l *learner) handsBack(cause int) (passed []bool) {
 	l.says("choose", int64(cause+1))
 	l.says("on", 0)
 	for i := 0; l.card().Drill.Checking; i++ {
-		if l.tick(time.Millisecond); i > 100_000 {
+		l.tick(time.Millisecond)
+		if i > 100_000 {
 			l.t.Fatal("the checks do not end")
 		}
 	}
@@ -77,14 +79,16 @@ func TestDrillHidesItsFault(t *testing.T) {
 	for _, c := range []struct{ asked, want string }{
 		{"metrics", "metrics"}, {"logs", "logs"}, {logPanel, "logs"}, {"disk", "logs"},
 	} {
-		if l.tick(0, wire.Action{Kind: wire.Panel, Text: c.asked}); l.engine.lens.Panel != c.want {
+		l.tick(0, wire.Action{Kind: wire.Panel, Text: c.asked})
+		if l.engine.lens.Panel != c.want {
 			t.Errorf("asking for the view %s shows %s, want %s", c.asked, l.engine.lens.Panel, c.want)
 		}
 	}
 	now, given := l.now(), len(l.engine.run.World().Commanded())
 	for _, a := range []wire.Action{{Kind: wire.Seek}, {Kind: wire.Step, N: -1}, {Kind: wire.Undo},
 		{Kind: wire.Do, Text: "undo", N: 1}, {Kind: wire.Do, Text: "undo\nrestart n1", N: 1}} {
-		if l.arrives(a); l.now() < now || len(l.engine.run.World().Commanded()) != given {
+		l.arrives(a)
+		if l.now() < now || len(l.engine.run.World().Commanded()) != given {
 			t.Fatalf("%+v goes back from %v to %v", a, now, l.now())
 		}
 	}
@@ -193,7 +197,8 @@ func TestOpeningDrillShowsProgressAndNoFault(t *testing.T) {
 		}
 		shown = append(shown, f.Card.Drill.Percent)
 	}
-	if shown = slices.Compact(shown); len(shown) < 3 || !slices.IsSorted(shown) || f.Card.Drill.Opening {
+	shown = slices.Compact(shown)
+	if len(shown) < 3 || !slices.IsSorted(shown) || f.Card.Drill.Opening {
 		t.Errorf("the progress was %v, and the drill is %+v", shown, f.Card.Drill)
 	}
 }
@@ -219,7 +224,8 @@ func TestEffortSurvivesAReload(t *testing.T) {
 func TestGivingUpSurvivesAReload(t *testing.T) {
 	l := onCallIn(t, "O3", 7)
 	asked := lessonIn(t, builtIn, "O3")
-	if asked.Step = l.says("show", 0).Step; !takes(t, asked).tick(0).Frame.Lesson.OnCall {
+	asked.Step = l.says("show", 0).Step
+	if !takes(t, asked).tick(0).Frame.Lesson.OnCall {
 		t.Error("a new attempt opens in the debrief")
 	}
 	asked.Run = l.kept

@@ -108,7 +108,8 @@ func TestALongHistoryIsNotCheckedInThePage(t *testing.T) {
 	p.does(wire.Action{Kind: wire.Do, Text: "load 20000/s --reads 100% --consistency s"})
 	e.run.Advance(3200*sim.Millisecond, 1<<30)
 	e.lin = linear{}
-	if e.judge(); e.lin.verdict.State != wire.NotChecked || !strings.Contains(e.lin.verdict.Detail, "checks at most") {
+	e.judge()
+	if e.lin.verdict.State != wire.NotChecked || !strings.Contains(e.lin.verdict.Detail, "checks at most") {
 		t.Errorf("%d operations: %+v", e.run.Head().Observer().History().Len(), e.lin.verdict)
 	}
 }

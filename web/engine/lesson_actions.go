@@ -24,7 +24,8 @@ func (e *Engine) takeLesson(asked *wire.Lesson, shown bool, chosen controls.Set)
 	case next.next.File().Drill != nil:
 		panel = "logs"
 	default:
-		if panel = cmp.Or(next.next.File().Panel, panel); !e.shows(panel) {
+		panel = cmp.Or(next.next.File().Panel, panel)
+		if !e.shows(panel) {
 			err = msg.Errorf("there is no view %q", clip(panel))
 		}
 	}
@@ -62,7 +63,8 @@ func (e *Engine) showLesson() {
 		e.directed.Open(l.asked.Page)
 		return
 	}
-	if e.play.Watcher = l; l.rest > 0 {
+	e.play.Watcher = l
+	if l.rest > 0 {
 		e.play.Seek(l.began)
 		e.play.Playing = true
 	} else if l.asked.Run == "" {

@@ -21,10 +21,12 @@ func TestDisarmingAFullDatabaseIsNotHealthy(t *testing.T) {
 			return h.ID == "writes" && h.Tone == wire.Good
 		})
 	}
-	if l.tries(typedMove("alarm disarm")); writable() {
+	l.tries(typedMove("alarm disarm"))
+	if writable() {
 		t.Error("writes are said to be available above the quota")
 	}
-	if l.tries(wire.Action{Kind: wire.InLesson, Verb: wire.LessonSolution}); !writable() {
+	l.tries(wire.Action{Kind: wire.InLesson, Verb: wire.LessonSolution})
+	if !writable() {
 		t.Error("writes are said to fail after the repair")
 	}
 }

@@ -131,7 +131,8 @@ func TestCommandsGoToTheClusterUntilItIsLost(t *testing.T) {
 	}
 	p.arrives()
 	sent = p.tick(0, crash).Send
-	if p.second(); sent != "" || isUp() {
+	p.second()
+	if sent != "" || isUp() {
 		t.Errorf("a replay sent %q, and n2 is up: %v", sent, isUp())
 	}
 }
@@ -158,7 +159,8 @@ func TestSharingALongLiveRunSavesARecording(t *testing.T) {
 		t.Fatalf("%v: %+v", err, shared.Lines)
 	}
 	w, _ := world.New(*r.Config, r.Tape)
-	if w.Advance(r.Known, 1<<30); len(r.Tape) < 10_001 || !r.End.Matches(w) {
+	w.Advance(r.Known, 1<<30)
+	if len(r.Tape) < 10_001 || !r.End.Matches(w) {
 		t.Errorf("%d commands replay to %+v, want %+v", len(r.Tape), recording.EndOf(w), r.End)
 	}
 }

@@ -29,7 +29,8 @@ func TestTheNoteOnASecretIsACaution(t *testing.T) {
 func TestThePromptNamesTheMachine(t *testing.T) {
 	s := newSession(t)
 	for _, step := range [][2]string{{"ssh n2", "n2"}, {"ssh n9", "n2"}, {"ssh n3", "n3"}, {"exit", "n2"}, {"exit", ""}} {
-		if s.enter(step[0]); view.Project(s.run, s.lens).Login != step[1] {
+		s.enter(step[0])
+		if view.Project(s.run, s.lens).Login != step[1] {
 			t.Errorf("after %s, want the prompt %q", step[0], step[1])
 		}
 	}
@@ -53,7 +54,8 @@ func TestTheConsoleKnowsThatACommandIsRunning(t *testing.T) {
 		t.Error("sleep has ended at once")
 	}
 	s.perform()
-	if r, _ = s.Tick(wire.Tick{Version: wire.Version}); r.Running {
+	r, _ = s.Tick(wire.Tick{Version: wire.Version})
+	if r.Running {
 		t.Error("sleep has not ended")
 	}
 }

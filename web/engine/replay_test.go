@@ -22,7 +22,8 @@ func settle(t *testing.T, e *Engine, actions ...wire.Action) (frame *wire.Frame,
 		if r.Kept != nil {
 			kept = r.Kept.Link
 		}
-		if actions = nil; r.Frame.Playback.Working == "" {
+		actions = nil
+		if r.Frame.Playback.Working == "" {
 			return r.Frame, kept
 		}
 	}
@@ -106,7 +107,8 @@ func TestTheDocumentIsToldOnceThatARunDiffers(t *testing.T) {
 	actions := []wire.Action{{Kind: wire.Open, Text: "#v=1&members=3&t=1000&h=00000001"}}
 	for range 5 {
 		r, _ := s.Tick(0, wire.Tick{Version: wire.Version, Notices: true, Actions: actions})
-		if actions = nil; slices.ContainsFunc(r.Notices, func(n wire.Notice) bool { return n.Kind.String() == "differs" }) {
+		actions = nil
+		if slices.ContainsFunc(r.Notices, func(n wire.Notice) bool { return n.Kind.String() == "differs" }) {
 			told++
 		}
 	}
@@ -122,7 +124,8 @@ func TestADeviceSetsTheDefaultMemoryBudget(t *testing.T) {
 	if e.budget() != 256<<20 || r.Catalog.Memory != "256MiB" {
 		t.Errorf("the budget is %d MiB, shown as %q", e.budget()>>20, r.Catalog.Memory)
 	}
-	if settle(t, e, wire.Action{Kind: wire.Fresh, Text: "memory=2GiB"}); e.budget() != 2<<30 {
+	settle(t, e, wire.Action{Kind: wire.Fresh, Text: "memory=2GiB"})
+	if e.budget() != 2<<30 {
 		t.Errorf("a run that asks for 2 GiB gets %d MiB", e.budget()>>20)
 	}
 }

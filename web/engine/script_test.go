@@ -35,7 +35,8 @@ func (s session) perform(actions ...wire.Action) string {
 		for _, l := range r.Lines {
 			b.WriteString(l.Kind.String() + " " + l.Text + "\n")
 		}
-		if actions = nil; !s.play.Playing && s.play.Job == nil {
+		actions = nil
+		if !s.play.Playing && s.play.Job == nil {
 			return b.String()
 		}
 	}
@@ -65,7 +66,8 @@ func TestATypedCommandPlaysOut(t *testing.T) {
 	s.wants("put /config/color red", "out OK\n")
 	s.wants("etcdctl get /config/color | tail -1", "out red\n")
 	before := s.now()
-	if s.enter("watch /config/color"); s.now() != before {
+	s.enter("watch /config/color")
+	if s.now() != before {
 		t.Error("a watch never ends, so it must not start the clock")
 	}
 	s.enter("crash n1")
@@ -87,7 +89,8 @@ func TestACommandWaitsWhileTheUserIsStepping(t *testing.T) {
 func TestSeekingEndsAPlayOut(t *testing.T) {
 	s := newSession(t)
 	s.Tick(wire.Tick{Version: wire.Version, Actions: []wire.Action{{Kind: wire.Do, Text: "put /config/color red", N: 1}}})
-	if s.perform(wire.Action{Kind: wire.Seek, N: 1000}); s.now() != 1000 {
+	s.perform(wire.Action{Kind: wire.Seek, N: 1000})
+	if s.now() != 1000 {
 		t.Errorf("the run is at %v", s.now())
 	}
 }
@@ -95,13 +98,15 @@ func TestSeekingEndsAPlayOut(t *testing.T) {
 func TestTheConsoleRunsScriptStatements(t *testing.T) {
 	s := newSession(t)
 	before := s.now()
-	if s.enter("run 250ms"); s.now() != before+250*sim.Millisecond {
+	s.enter("run 250ms")
+	if s.now() != before+250*sim.Millisecond {
 		t.Errorf("run 250ms went from %v to %v", before, s.now())
 	}
 	s.wants("expect leaders == 1", "out ok: leaders is 1")
 	s.wants("expect leaders == 2", "err Failed: leaders is 1")
 	s.wants("at 5s crash n2")
-	if s.wants("expect not n2.up", "out ok"); s.now() != 5*sim.Second {
+	s.wants("expect not n2.up", "out ok")
+	if s.now() != 5*sim.Second {
 		t.Errorf("at 5s ended at %v", s.now())
 	}
 	s.wants("put /config/color red\nrun until done\nrestart n1\nget /config/color", "out OK\n",
@@ -110,10 +115,12 @@ func TestTheConsoleRunsScriptStatements(t *testing.T) {
 		t.Errorf("a goal in the middle of a script was reported:\n%s", got)
 	}
 	before = s.now()
-	if s.wants("run 1s\nrun soon", "err line 2, column 5"); s.now() != before {
+	s.wants("run 1s\nrun soon", "err line 2, column 5")
+	if s.now() != before {
 		t.Error("a script with a mistake has run in part")
 	}
-	if s.wants("config members=12\nrun 1s", "err line 1"); s.now() != before {
+	s.wants("config members=12\nrun 1s", "err line 1")
+	if s.now() != before {
 		t.Error("a bad config line has replaced the run")
 	}
 }
@@ -135,7 +142,8 @@ func TestAPastedScriptGivesTheSameRunAsTheCommandLine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.enter("run 0s"); s.run.World().Hash() != r.Run().World.Hash() {
+	s.enter("run 0s")
+	if s.run.World().Hash() != r.Run().World.Hash() {
 		t.Error("the two runs differ")
 	}
 }

@@ -35,7 +35,8 @@ func (e *Engine) solve() *wire.Solved {
 	case t.File().Drill != nil:
 		return &wire.Solved{Done: true, Right: t.File().Drill.Cause}
 	case e.solver == nil || e.solver.of != t.File():
-		if e.solver = newSolver(&e.learns.asked, t.File()); e.solver == nil {
+		e.solver = newSolver(&e.learns.asked, t.File())
+		if e.solver == nil {
 			return unknown
 		}
 	}
@@ -74,7 +75,8 @@ func newSolver(asked *wire.Lesson, open *lesson.File) *solver {
 func (s *solver) work() (done bool) {
 	for range player.Portion {
 		ended := s.executor.Continue(1)
-		if s.turns++; len(s.rest) < s.watched {
+		s.turns++
+		if len(s.rest) < s.watched {
 			s.taking.Watch(s.run)
 		}
 		if s.taking.Done() || s.turns > solverTurns || ended && len(s.rest) == 0 {

@@ -103,7 +103,8 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 	case "load":
 		b.label, b.script = tr.T("Write for 10 seconds"), "load 100/s\nrun 10s\nload off"
 	case "play", "repeat":
-		if b.label = tr.T("Play"); f.playing() {
+		b.label = tr.T("Play")
+		if f.playing() {
 			b.label = tr.T("Pause")
 		}
 	}

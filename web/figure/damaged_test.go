@@ -61,7 +61,8 @@ func TestTheGuidesScriptsJoinedAndLineByLine(t *testing.T) {
 		}
 		for _, match := range fence.FindAllStringSubmatch(string(text), -1) {
 			lines := strings.Split(strings.TrimSpace(match[1]), "\n")
-			if count++; len(lines) > 1 && joined(strings.Join(lines, " ")) == nil {
+			count++
+			if len(lines) > 1 && joined(strings.Join(lines, " ")) == nil {
 				t.Errorf("%s: not found to be joined: %.100q", file, match[1])
 			}
 			for _, l := range lines {

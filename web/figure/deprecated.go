@@ -34,7 +34,8 @@ func (s *Sessions) Handle(id int, r Request) Reply {
 	case "start":
 		t.Start = &Spec{View: r("view"), Controls: r("controls"), Script: r("script"), Title: r("title")}
 	case "do", "type":
-		if a.Kind = wire.Do; r("wait") != "no" {
+		a.Kind = wire.Do
+		if r("wait") != "no" {
 			a.Then = wire.UntilSettled
 		}
 	case "view":
@@ -42,7 +43,8 @@ func (s *Sessions) Handle(id int, r Request) Reply {
 	case "seek":
 		a.N = int64(number("n") * 1e3)
 	case "speed":
-		if a.Kind, a.N = wire.Speed, int64(number("n")*1e6); a.N <= 0 {
+		a.Kind, a.N = wire.Speed, int64(number("n")*1e6)
+		if a.N <= 0 {
 			a.N = wire.Adaptive
 		}
 	case "state", "trace":

@@ -48,7 +48,8 @@ func TestACurveKeepsItsPointsWhileTheSliderChoosesTheRun(t *testing.T) {
 	p := open(t, "curve throughput", "", "config preset=etcd\nslider $n Clients: 1 4\nput size $n\nclear\n"+
 		"load --clients $n\nrun 100ms\nsay Size {value size}.")
 	points := regexp.MustCompile(`Clients: 1: \d{3}; 4: \d,\d{3};`).FindString(p.html)
-	if wantIn(t, p.html, "Size 1."); points == "" {
+	wantIn(t, p.html, "Size 1.")
+	if points == "" {
 		t.Fatal("four clients should write more than one")
 	}
 	p.send("type", "choose", "text", "n", "n", "1")

@@ -36,7 +36,8 @@ func (f *Figure) nodes(home string, live bool, widths ...float64) []h.Node {
 	var c *picture.Canvas
 	root := h.El("div", h.Class("etcd-figure"), h.Role("group"), h.Label(cmp.Or(f.spec.Title, tr.T("An etcd cluster"))))
 	for _, width := range widths {
-		if c = f.draw(width); f.play.View != nil {
+		c = f.draw(width)
+		if f.play.View != nil {
 			root.Add(f.stage(c, live))
 		}
 	}

@@ -29,7 +29,8 @@ func TestBackUndoesEachPress(t *testing.T) {
 	}
 	end := said(p.html)
 	for _, want := range slices.Backward(seen) {
-		if p.send("type", "back"); said(p.html) != want {
+		p.send("type", "back")
+		if said(p.html) != want {
 			t.Errorf("after Back: %s\nwant %s", said(p.html), want)
 		}
 	}

@@ -64,7 +64,8 @@ func (f *Figure) Previews() Previews {
 		} else if f.play.Run != before && !f.sweeps() {
 			p.turns += f.World().Turn()
 		}
-		if p.walk(place{positions: positions(queue[i])}, true); i > 0 {
+		p.walk(place{positions: positions(queue[i])}, true)
+		if i > 0 {
 			f.tallest = heights
 		}
 		eachMove(queue[i], func(_ string, to controls.Set) {
@@ -111,7 +112,8 @@ func (p *previewer) walk(at place, goOn bool) int {
 			return
 		}
 		from, err := f.task.fromTurn, f.finish()
-		if p.turns += f.World().Turn() - from; err == nil {
+		p.turns += f.World().Turn() - from
+		if err == nil {
 			state.Next[action] = p.walk(place{at.positions, at.presses + action + ";"}, isStep)
 			p.States[state.Next[action]].Next["back"] = n
 		}

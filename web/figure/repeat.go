@@ -58,10 +58,12 @@ func (f *Figure) continueRepeating(t Tick) error {
 	if !r.on || t.Action.Kind != wire.Refresh || f.play.Job != nil || f.play.Replaying() {
 		return nil
 	}
-	if r.rested += min(t.Elapsed, player.Longest); r.rested < laterRest {
+	r.rested += min(t.Elapsed, player.Longest)
+	if r.rested < laterRest {
 		return nil
 	}
-	if r.rested = 0; f.pressed < 0 || f.pressed == len(f.program.buttons) {
+	r.rested = 0
+	if f.pressed < 0 || f.pressed == len(f.program.buttons) {
 		r.rested = laterRest - firstRest
 		return f.start()
 	}

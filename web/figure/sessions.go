@@ -101,7 +101,9 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 		s.open[id], t.Start.Catalog, t.Action.Kind = &session{}, s.catalogs[t.Language], wire.Reset
 		s.open[id].Figure, err = prepare(*t.Start)
 	}
-	if f, reply = s.open[id], (Reply{}); f == nil {
+	f = s.open[id]
+	reply = Reply{}
+	if f == nil {
 		return Reply{"error": "The figure is not running."}, nil, nil
 	}
 	catalog, _ := tr.Shared(s.catalogs[t.Language]) // One that cannot be read leaves the figure in English.
@@ -113,7 +115,8 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 		f.repeat.on = f.repeat.on && err == nil
 	}
 	if mistake := (*Mistake)(nil); errors.As(err, &mistake) {
-		if reply["line"], reply["error"] = mistake.Line, mistake.Text; fatal {
+		reply["line"], reply["error"] = mistake.Line, mistake.Text
+		if fatal {
 			s.Close(id)
 			reply["error"], reply["fatal"] = err.Error(), true
 			return reply, f, mistakeNodes(mistake)
@@ -124,7 +127,8 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 		reply["error"] = tr.Error(err)
 	}
 	reply["busy"] = f.play.Job != nil || f.play.Replaying() && !f.repeat.on // No request waits for a repetition.
-	if reply["playing"] = f.playing(); f.play.Job != nil {
+	reply["playing"] = f.playing()
+	if f.play.Job != nil {
 		return reply, f, nil
 	}
 	f.report(reply)
@@ -164,7 +168,8 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 	if err := s.continueRepeating(t); err != nil {
 		return false, err
 	}
-	if p.Pass(t.Elapsed); t.Still && p.Replaying() {
+	p.Pass(t.Elapsed)
+	if t.Still && p.Replaying() {
 		p.Skip()
 	}
 	if err := s.takeFailure(); err != nil {
@@ -179,7 +184,8 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 func (s *session) restart(t Tick) error {
 	s.settings, s.notices, s.play.Playing = map[string]string{}, view.Notices{}, false
 	for name, value := range map[string]string{"seed": t.Seed, "members": t.Size} {
-		if value = strings.TrimSpace(value); value != "" {
+		value = strings.TrimSpace(value)
+		if value != "" {
 			s.settings[name] = value
 		}
 	}

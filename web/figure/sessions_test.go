@@ -52,7 +52,8 @@ func open(t *testing.T, view, controls, script string) *page {
 func TestAReplayShowsTheMessagesAndEndsLikeTheTest(t *testing.T) {
 	const script = "step Write\nput color red\nsay Done.\nstep Crash\ncrash n1"
 	p := open(t, "cluster", "", script)
-	if p.send("type", "press", "text", "1"); len(p.notices) > 0 {
+	p.send("type", "press", "text", "1")
+	if len(p.notices) > 0 {
 		t.Errorf("the second step ran first: %q", p.notices)
 	}
 	p.send("type", "press", "text", "0")
@@ -76,7 +77,8 @@ func TestAnHourIsReplayedInSeconds(t *testing.T) {
 			len(p.frames) < 10 {
 			t.Errorf("%s: %d frames, output %q", view, len(p.frames), reply["output"])
 		}
-		if p.send("type", "do", "text", "put a c", "still", "yes"); len(p.frames) != 1 {
+		p.send("type", "do", "text", "put a c", "still", "yes")
+		if len(p.frames) != 1 {
 			t.Errorf("%s: %d frames without motion", view, len(p.frames))
 		}
 	}

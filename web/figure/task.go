@@ -150,7 +150,8 @@ func (f *Figure) perform(list []instruction) {
 		}
 	}
 	f.play.Perform(step)
-	if f.transcript = (transcript{}); f.play.View == nil && len(before.entries) <= entriesMost {
+	f.transcript = transcript{}
+	if f.play.View == nil && len(before.entries) <= entriesMost {
 		f.entries = slices.Clone(before.entries)
 	}
 	f.task = &task{executor: executor.New(f.play.Run), rest: list, fromTurn: f.play.Run.World().Turn(),
@@ -186,7 +187,8 @@ func (f *Figure) work() (done bool) {
 	t := f.task
 	ended := t.executor.Continue(player.Portion)
 	t.slices++
-	switch f.failure = t.failure(); {
+	f.failure = t.failure()
+	switch {
 	case f.failure != nil:
 	case f.play.Run.World().Turn()-t.fromTurn > turnsMost || t.slices%128 == 0 && outOfMemory():
 		f.failure = t.current.mistake(tooMuch())
@@ -229,7 +231,8 @@ func (t *task) failure() error {
 // next begins the next statement, or ends the task.
 func (f *Figure) next() error {
 	t, w := f.task, f.play.Run.World()
-	if t.waiting = len(t.waits) > 0; t.waiting {
+	t.waiting = len(t.waits) > 0
+	if t.waiting {
 		t.executor.Begin(t.waits[0])
 		t.waits = t.waits[1:]
 		return nil
@@ -263,7 +266,8 @@ func (f *Figure) next() error {
 			if e.playsOut {
 				t.waits = f.playOut(do.Command)
 			}
-		} else if e.command = typedNow(in, w.Now()); e.command != "" {
+		} else if text := typedNow(in, w.Now()); text != "" {
+			e.command = text
 			f.entries = append(f.entries, e)
 		}
 	case word == "clear":
@@ -274,7 +278,8 @@ func (f *Figure) next() error {
 	case word == "record" && t.records != nil:
 		name, what := walkthrough.FirstWord(rest)
 		var err error
-		if t.records[name], err = fact.Named(what, f.play.Run.Fact); err != nil {
+		t.records[name], err = fact.Named(what, f.play.Run.Fact)
+		if err != nil {
 			return in.mistake(tr.Error(err))
 		}
 	case word == "say":

@@ -29,7 +29,8 @@ func Actions(line string, f *wire.Frame) ([]wire.Action, bool) {
 func downgraded(a wire.Action) wire.Action {
 	switch a.Kind {
 	case wire.Do:
-		if a.N = [...]int64{wire.NoPlayOut, 1, wire.PlayOut, wire.ThenPlay}[a.Then]; !a.Typed && a.Then == wire.Stay {
+		a.N = [...]int64{wire.NoPlayOut, 1, wire.PlayOut, wire.ThenPlay}[a.Then]
+		if !a.Typed && a.Then == wire.Stay {
 			a.N = 0
 		}
 	case wire.FindEvents, wire.EarlierEvents:

@@ -40,14 +40,16 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 		for _, m := range d.layout.Members { // Equal values must be shortened alike.
 			room = min(room, m.Label.W-8)
 		}
-		if text = held.Text; font.Width(text) > room {
+		text = held.Text
+		if font.Width(text) > room {
 			text = font.Fit(held.Value, room)
 			if key, _, ok := strings.Cut(held.Text, " = "); ok && font.Width("k…="+text) <= room {
 				text = font.Fit(key, room-font.Width("="+text)) + "=" + text
 			}
 		}
 		box, _, _ = labelBox(&p, min(font.Width(text)+18, p.Label.W), height)
-		if p.Label.H -= height + 1; p.Side != Above {
+		p.Label.H -= height + 1
+		if p.Side != Above {
 			box.Y, p.Label.Y = p.Label.Y, p.Label.Y+height+1
 		}
 	}

@@ -141,7 +141,8 @@ func (l *Layout) fitSides(free Rect, members int) {
 		l.Bare = detail.label.H == 0
 		for l.R = min(l.largest(members), 48); l.R >= detail.least; l.R -= 2 {
 			for rows := 1; rows <= min(len(l.panels), 3); rows++ {
-				if l.dividePanels(free, rows); l.fillPanels(detail.label) {
+				l.dividePanels(free, rows)
+				if l.fillPanels(detail.label) {
 					return
 				}
 			}

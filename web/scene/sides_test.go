@@ -41,7 +41,8 @@ func TestEveryMemberIsOnItsSide(t *testing.T) {
 				for _, c := range l.Clients {
 					boxes[c.Name] = c.Rect
 				}
-				if apart(t, what, boxes, l.Size); l.R < 16 || len(l.panels) != len(groups) {
+				apart(t, what, boxes, l.Size)
+				if l.R < 16 || len(l.panels) != len(groups) {
 					t.Errorf("%s: %d panels with members of radius %v", what, len(l.panels), l.R)
 				}
 			}
@@ -54,11 +55,13 @@ func TestMembersReturnWhenAPartitionHeals(t *testing.T) {
 	l := ArrangeFrame(f, stages[0])
 	before := slices.Clone(l.Members)
 	f.Groups = [][]string{{"n1", "n4", "c2"}, {"n2", "n3", "n5"}}
-	if Draw(f, l); slices.Equal(l.Members, before) {
+	Draw(f, l)
+	if slices.Equal(l.Members, before) {
 		t.Error("no member has moved to its side")
 	}
 	f.Groups = nil
-	if Draw(f, l); !slices.Equal(l.Members, before) || l.Clients[0].Name != "c1" {
+	Draw(f, l)
+	if !slices.Equal(l.Members, before) || l.Clients[0].Name != "c1" {
 		t.Errorf("the members are at %v, want %v", l.Members, before)
 	}
 }

@@ -23,7 +23,8 @@ type rooms struct {
 }
 
 func (r *rooms) Open(_ context.Context, _ string, teacher site.KeyHash) (err error) {
-	if r.teacher = teacher; len(r.errs) > 0 {
+	r.teacher = teacher
+	if len(r.errs) > 0 {
 		err, r.errs = r.errs[0], r.errs[1:]
 	}
 	return err

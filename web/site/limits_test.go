@@ -16,7 +16,8 @@ func TestABodyMayHaveOneMiB(t *testing.T) {
 		r := httptest.NewRequest("POST", "/api/runs", strings.NewReader(body+strings.Repeat(" ", size-len(body))))
 		r.Header.Set("Content-Type", "application/json")
 		w := httptest.NewRecorder()
-		if h.ServeHTTP(w, r); w.Code != want {
+		h.ServeHTTP(w, r)
+		if w.Code != want {
 			t.Errorf("%d bytes: status %d, want %d", size, w.Code, want)
 		}
 	}

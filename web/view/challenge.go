@@ -25,7 +25,8 @@ func (t *Taken) challengeCard(v *wire.LessonCard, get fact.Lookup, filled func(s
 		}
 		d.Offers = append(d.Offers, wire.Offer{Shape: offer.Shape, Transcript: cmdtext.Describe(command)})
 	}
-	if d.Challenge.Moves = t.Tried; t.Playing {
+	d.Challenge.Moves = t.Tried
+	if t.Playing {
 		return
 	}
 	d.Commands = d.Recent
@@ -33,7 +34,8 @@ func (t *Taken) challengeCard(v *wire.LessonCard, get fact.Lookup, filled func(s
 	if a.Solved {
 		d.Challenge.Note, d.Offers = filled(p.Solved), nil
 	} else if a.Note > 0 {
-		if d.Challenge.Note = filled(p.Notes[a.Note-1]); a.Failed {
+		d.Challenge.Note = filled(p.Notes[a.Note-1])
+		if a.Failed {
 			d.Offers = nil
 		}
 	}

@@ -20,7 +20,9 @@ func (d *diagram) takeRunningSyncs(from uint64) {
 		r := d.journal.At(seq - 1)
 		if kind := r.Member.Kind; r.Kind == journal.AtMember && !found[r.Where] &&
 			(kind == etcd.SyncStarted || kind == etcd.SyncDone || kind == etcd.Crashed) {
-			if found[r.Where], missing = true, missing-1; kind == etcd.SyncStarted && r.Member.Until > 0 {
+			found[r.Where] = true
+			missing = missing - 1
+			if kind == etcd.SyncStarted && r.Member.Until > 0 {
 				d.Signs = append([]wire.Sign{signOf(r)}, d.Signs...)
 			}
 		}

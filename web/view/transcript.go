@@ -71,7 +71,8 @@ func (t *Taken) recent(w *world.World) (lines []wire.Transcript) {
 		}
 		lines = append(lines, line)
 	}
-	if wait(now); lines == nil {
+	wait(now)
+	if lines == nil {
 		lines = append(lines, cmdtext.Wait(max(now-t.Since, 0)))
 	}
 	for _, g := range late {

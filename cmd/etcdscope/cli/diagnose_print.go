@@ -120,7 +120,8 @@ func (w *commandWriter) finding(f *diagnose.Finding, confirmed bool) {
 	} else if f.Advice.Recipe != nil {
 		w.recipe(f.Advice.Recipe, f.Advice.Cautions)
 	}
-	if w.section("In the simulator", c.NotSimulated); c.Scenario != nil {
+	w.section("In the simulator", c.NotSimulated)
+	if c.Scenario != nil {
 		w.line("     etcdscope diagnose -script " + c.ID + " FILE... | etcdscope run -logs -")
 	}
 	w.section("In the guide", "Run `etcdscope serve` and open /guide/"+c.Reference())
@@ -152,7 +153,8 @@ func printReport(out io.Writer, r *diagnose.Report) {
 		w.quotes("  ", r.Health)
 	}
 	if next, look := r.Next(); next.Text != "" {
-		if w.line(""); r.Distribution != nil {
+		w.line("")
+		if r.Distribution != nil {
 			w.line("Run this next (for " + r.Distribution.Name + ")")
 		} else {
 			w.line("Run this next")
@@ -280,7 +282,8 @@ func printReportJSON(out io.Writer, r *diagnose.Report) error {
 		Lines: map[string]int{"total": n.Total(), "log": n.Log, "etcdctl": n.Etcdctl, "metrics": n.Metrics,
 			"flags": n.Flags, "clientErrors": n.Messages, "notUnderstood": n.Unknown, "warningsWithoutRule": r.Unruled}}
 	next, _ := r.Next()
-	if report.Next = next.Text; r.Distribution != nil {
+	report.Next = next.Text
+	if r.Distribution != nil {
 		report.Distribution = r.Distribution.ID
 	}
 	for _, remark := range r.Remarks {

@@ -81,7 +81,8 @@ func TestDiagnoseScriptRuns(t *testing.T) {
 		!strings.Contains(out, "database space exceeded") || !strings.Contains(script, "alarm disarm") {
 		t.Errorf("got %d: %s\nfrom:\n%s", code, errs, script)
 	}
-	if _, script, _ = terminal(threeMembers+overQuota, "diagnose", "-script", "top", "-anonymous"); script == "" ||
+	_, script, _ = terminal(threeMembers+overQuota, "diagnose", "-script", "top", "-anonymous")
+	if script == "" ||
 		strings.Contains(script, "cp-") {
 		t.Errorf("got:\n%s", script)
 	}

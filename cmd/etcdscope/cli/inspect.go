@@ -39,7 +39,8 @@ func inspectSnapshot(args []string, s Streams) int {
 		return usage
 	}
 	damaged := false
-	if err = in.validate(files); err == nil {
+	err = in.validate(files)
+	if err == nil {
 		damaged, err = in.run(files[0])
 	}
 	if err != nil {
@@ -96,7 +97,8 @@ func (in *inspection) run(name string) (damaged bool, err error) {
 	var o snapshot.Options
 	content, size := file, info.Size()
 	if snapshot.IsArchive(file) {
-		if content, err = os.CreateTemp("", "etcdscope-"); err != nil {
+		content, err = os.CreateTemp("", "etcdscope-")
+		if err != nil {
 			return false, fmt.Errorf("cannot unpack %s: %w. Set TMPDIR, or unpack it yourself", name, err)
 		}
 		// It holds Secrets. Unix lets it be removed at once, so that not even a crash leaves it behind.
@@ -105,7 +107,8 @@ func (in *inspection) run(name string) (damaged bool, err error) {
 		}
 		defer func() { _ = content.Close() }()
 		in.status("Unpacking…")
-		if o.Archive, err = snapshot.Unpack(content, file, size, snapshot.MaxBytes); err == nil {
+		o.Archive, err = snapshot.Unpack(content, file, size, snapshot.MaxBytes)
+		if err == nil {
 			size, err = content.Seek(0, io.SeekEnd)
 		}
 	}
@@ -113,7 +116,8 @@ func (in *inspection) run(name string) (damaged bool, err error) {
 	if err == nil {
 		db, err = in.read(content, size, o)
 	}
-	if in.status(""); err != nil {
+	in.status("")
+	if err != nil {
 		return false, fmt.Errorf("cannot read %s: %w", name, err)
 	}
 	return db.Damage != nil || db.HasAlarm("CORRUPT"), in.print(name, db)

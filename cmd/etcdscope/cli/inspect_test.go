@@ -96,7 +96,8 @@ func TestInspect(t *testing.T) {
 		{nil, usage, "one snapshot", ""},
 	} {
 		code, out, errs := terminal("", append([]string{"inspect"}, c.args...)...)
-		if out += errs; code != c.code || !strings.Contains(out, c.want) || c.not != "" && strings.Contains(out, c.not) ||
+		out += errs
+		if code != c.code || !strings.Contains(out, c.want) || c.not != "" && strings.Contains(out, c.not) ||
 			strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && !unicode.IsPrint(r) }) {
 			t.Errorf("%v: got %d, want %d and %q without %q in:\n%s", c.args, code, c.code, c.want, c.not, out)
 		}

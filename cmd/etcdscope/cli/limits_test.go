@@ -82,7 +82,8 @@ func TestDiagnoseTakes256MBInAll(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, _, errs := terminal("", "diagnose", first, second)
-		if errs = strings.ReplaceAll(errs, first, ""); !strings.Contains(errs, want) {
+		errs = strings.ReplaceAll(errs, first, "")
+		if !strings.Contains(errs, want) {
 			t.Errorf("%d bytes: got %q, want %q in it", size, errs, want)
 		}
 	}

@@ -18,7 +18,8 @@ const firstPort, lastPort = 8080, 8099
 
 func listen(o *serveOptions) (l net.Listener, err error) {
 	if o.listen != "" {
-		if l, err = net.Listen("tcp", o.listen); err != nil {
+		l, err = net.Listen("tcp", o.listen)
+		if err != nil {
 			return nil, fmt.Errorf("%w; pass a free HOST:PORT to --listen, such as 127.0.0.1:8081", err)
 		}
 		return l, nil
@@ -31,7 +32,8 @@ func listen(o *serveOptions) (l net.Listener, err error) {
 		last = firstPort // The public URL would not lead to another port.
 	}
 	for port := firstPort; port <= last; port++ {
-		if l, err = net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port))); err == nil {
+		l, err = net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
+		if err == nil {
 			return l, nil
 		}
 	}

@@ -86,7 +86,8 @@ func parseWithEnvironment(f *flag.FlagSet, args []string, s Streams) ([]string, 
 	f.VisitAll(func(fl *flag.Flag) {
 		variable := "ETCDSCOPE_" + strings.ToUpper(strings.ReplaceAll(fl.Name, "-", "_"))
 		if value := os.Getenv(variable); err == nil && value != "" && !given[fl.Name] {
-			if err = f.Set(fl.Name, value); err != nil {
+			err = f.Set(fl.Name, value)
+			if err != nil {
 				err = fmt.Errorf("invalid value %q for %s: %w", value, variable, err)
 			}
 		}

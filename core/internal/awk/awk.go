@@ -85,7 +85,8 @@ func Run(source string, assignments []string, in string) (out string, exit int, 
 
 func (m *machine) run(list []statement) {
 	for _, s := range list {
-		if m.spend(stepCost); m.jump != none || m.err != nil {
+		m.spend(stepCost)
+		if m.jump != none || m.err != nil {
 			return
 		}
 		s()
@@ -102,7 +103,8 @@ func (m *machine) refuse(what string) { m.fail(&unsupported.Error{What: what, In
 
 // spend charges for work, and reports whether the program may go on.
 func (m *machine) spend(cost int) bool {
-	if m.left -= cost; m.left < 0 {
+	m.left -= cost
+	if m.left < 0 {
 		m.fail(&unsupported.Error{What: "an awk program that runs this long", Instead: "Give it less input."})
 	}
 	return m.err == nil
@@ -156,7 +158,8 @@ func (m *machine) find(source, s string, from int) []int {
 	if p == nil {
 		var err error
 		plain := strings.NewReplacer(`\\`, `\\`, `\t`, "\t", `\n`, "\n", `\/`, "/").Replace(source)
-		if p, err = posixre.Compile(plain, posixre.Options{Dialect: posixre.Extended}); !m.spend(1<<14) || err != nil {
+		p, err = posixre.Compile(plain, posixre.Options{Dialect: posixre.Extended})
+		if !m.spend(1<<14) || err != nil {
 			m.fail(err)
 			return nil
 		}
@@ -183,7 +186,8 @@ func (m *machine) split(s, separator string) (fields []string) {
 		if match == nil {
 			break
 		}
-		if from = match[1]; match[0] == match[1] {
+		from = match[1]
+		if match[0] == match[1] {
 			from++
 			continue
 		}

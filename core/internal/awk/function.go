@@ -79,7 +79,8 @@ func (p *parser) split() expression {
 	return func() value {
 		whole := s().String()
 		fields := m.split(whole, separator())
-		if *parts = (array{}); m.spend(len(whole) + stepCost*len(fields)) {
+		*parts = array{}
+		if m.spend(len(whole) + stepCost*len(fields)) {
 			for i, field := range fields {
 				*parts.at(strconv.Itoa(i + 1)) = input(field)
 			}
@@ -99,7 +100,8 @@ func (p *parser) formatter(args []expression) expression {
 		format, rest := args[0]().String(), args[1:]
 		for m.err == nil {
 			before, after, found := strings.Cut(format, "%")
-			if out.WriteString(before); !m.spend(len(before)+1) || !found {
+			out.WriteString(before)
+			if !m.spend(len(before)+1) || !found {
 				break
 			}
 			size := len(after) - len(strings.TrimLeft(after, "-+ #0123456789."))

@@ -32,7 +32,8 @@ func (p *parser) refuse() {
 
 // enter counts one level of nesting. The caller decrements depth when it is done.
 func (p *parser) enter() bool {
-	if p.depth++; p.depth > maxDepth {
+	p.depth++
+	if p.depth > maxDepth {
 		p.refuse()
 	}
 	return p.m.err == nil
@@ -141,7 +142,8 @@ func (p *parser) atEnd() bool { return p.at(";") || p.at("\n") || p.at("}") || p
 
 func (p *parser) statement() statement {
 	defer func() { p.depth-- }()
-	switch p.skipLines(); {
+	p.skipLines()
+	switch {
 	case !p.enter():
 		return func() {}
 	case p.at("{"):
@@ -229,7 +231,8 @@ func (p *parser) printArguments() []expression {
 	}
 	if start := p.rest; p.take("(") {
 		list := p.list()
-		if p.expect(")"); p.atEnd() {
+		p.expect(")")
+		if p.atEnd() {
 			return list
 		}
 		p.rest = start // the parentheses were part of the first argument
@@ -254,7 +257,8 @@ func (p *parser) printer(args []expression) statement {
 func (m *machine) join(args []expression, separator string) string {
 	parts := make([]string, len(args))
 	for i, arg := range args {
-		if parts[i] = arg().String(); !m.spend(len(parts[i]) + len(separator)) {
+		parts[i] = arg().String()
+		if !m.spend(len(parts[i]) + len(separator)) {
 			return ""
 		}
 	}

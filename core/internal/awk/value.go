@@ -72,7 +72,8 @@ func numberLength(s string) int {
 	}
 	end := digits(0)
 	if end < len(s) && s[end] == '.' {
-		if end = digits(end + 1); end == 1 {
+		end = digits(end + 1)
+		if end == 1 {
 			return 0
 		}
 	}

@@ -17,7 +17,8 @@ const maxDepth = 10000
 func Check(text string) (message string, offset int) {
 	s := scanner{text: text}
 	if s.value(0) {
-		if s.skipSpace(); s.pos < len(text) {
+		s.skipSpace()
+		if s.pos < len(text) {
 			s.fail("after top-level value")
 		}
 	}
@@ -73,7 +74,8 @@ func (s *scanner) token(set string) bool {
 }
 
 func (s *scanner) value(depth int) bool {
-	switch s.skipSpace(); {
+	s.skipSpace()
+	switch {
 	case depth > maxDepth:
 		return s.fail("exceeded max depth")
 	case s.take("{"):

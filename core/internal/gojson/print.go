@@ -26,7 +26,8 @@ func KindName(v json.Value) string {
 func Print(v json.Value) string {
 	parts := make([]string, len(v.List))
 	for i, x := range v.List {
-		if parts[i] = Print(x); v.Kind == json.IsObject {
+		parts[i] = Print(x)
+		if v.Kind == json.IsObject {
 			parts[i] = v.Keys[i] + ":" + parts[i]
 		}
 	}
@@ -47,7 +48,8 @@ func Print(v json.Value) string {
 func Dump(v json.Value) string {
 	parts := make([]string, len(v.List))
 	for i, x := range v.List {
-		if parts[i] = Dump(x); v.Kind == json.IsObject {
+		parts[i] = Dump(x)
+		if v.Kind == json.IsObject {
 			parts[i] = strconv.Quote(v.Keys[i]) + ":" + parts[i]
 		}
 	}

@@ -28,7 +28,8 @@ func newBudget() *budget {
 }
 
 func (b *budget) Done() <-chan struct{} {
-	if b.steps++; b.steps > maxSteps {
+	b.steps++
+	if b.steps > maxSteps {
 		b.stop("a jq program that runs this long", "Give it less input, or check it for an endless loop.")
 	}
 	return b.done
@@ -50,7 +51,8 @@ func (b *budget) stop(what, instead string) {
 }
 
 func (b *budget) pay(units int) bool {
-	if b.units += units; b.units > maxUnits {
+	b.units += units
+	if b.units > maxUnits {
 		b.stop("a jq program that builds this much data", "Select fewer fields, or give it less input.")
 	}
 	return b.refusal == nil

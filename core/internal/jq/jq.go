@@ -240,7 +240,8 @@ func (r *run) print(v any) {
 	if r.pay(len(text) / 2) {
 		r.out.WriteString(text)
 	}
-	if r.exit = 0; r.ExitByValue && (v == nil || v == false) {
+	r.exit = 0
+	if r.ExitByValue && (v == nil || v == false) {
 		r.exit = exitFalse
 	}
 }

@@ -34,7 +34,8 @@ func (o *keyOrder) rememberShape(keys []string, literal bool) {
 	if _, known := o.shapes[shape]; known {
 		return
 	}
-	if o.shapes[shape] = keys; literal || len(o.recent) < maxShapes {
+	o.shapes[shape] = keys
+	if literal || len(o.recent) < maxShapes {
 		o.recent = append(o.recent, keys)
 	}
 }

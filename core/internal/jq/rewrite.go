@@ -111,7 +111,9 @@ func indexAsJqDoes(t *gojq.Term) {
 		head := *t
 		head.SuffixList = t.SuffixList[:i]
 		*t = *pipe(&gojq.Query{Term: &head}, call(step)).Term
-		if t.SuffixList, i = rest, 0; suffix.Iter {
+		t.SuffixList = rest
+		i = 0
+		if suffix.Iter {
 			i = -1
 		}
 	}

@@ -44,7 +44,8 @@ func (f *finder) run(actions []path, current json.Value) error {
 			return err
 		}
 		if !actions[i].is("range") {
-			if f.results = append(f.results, values); !f.fits(values) {
+			f.results = append(f.results, values)
+			if !f.fits(values) {
 				return ErrTooLarge
 			}
 			continue
@@ -63,7 +64,8 @@ func (f *finder) run(actions []path, current json.Value) error {
 // fits counts the size of results, and reports whether it is still within the limit.
 func (f *finder) fits(values []json.Value) bool {
 	for i := range values {
-		if f.bytes += 16 + len(values[i].Text); f.bytes > maxBytes || !f.fits(values[i].List) {
+		f.bytes += 16 + len(values[i].Text)
+		if f.bytes > maxBytes || !f.fits(values[i].List) {
 			return false
 		}
 	}
@@ -88,7 +90,8 @@ func rangeBody(actions []path) []path {
 
 func (f *finder) follow(p path, values []json.Value) (_ []json.Value, err error) {
 	for _, s := range p {
-		if values, err = f.step(s, values); err != nil {
+		values, err = f.step(s, values)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -119,7 +122,8 @@ func (f *finder) step(s step, in []json.Value) (out []json.Value, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if f.values += 1 + len(found); f.values > maxValues {
+		f.values += 1 + len(found)
+		if f.values > maxValues {
 			return nil, ErrTooLarge
 		}
 		out = append(out, found...)
@@ -174,7 +178,8 @@ func (s slice) of(v json.Value) (list []json.Value, err error) {
 	bounds := [3]int{0, n, 1}
 	for i, given := range s.bounds {
 		if given != nil {
-			if bounds[i] = *given; i < 2 && *given < 0 {
+			bounds[i] = *given
+			if i < 2 && *given < 0 {
 				bounds[i] += n
 			}
 		}

@@ -87,7 +87,8 @@ func Relax(expression string) (string, error) {
 func parseAction(s string) (p path, rest string, err error) {
 	for !strings.HasPrefix(s, "}") {
 		var next step
-		if next, s, err = parseStep(s); err != nil {
+		next, s, err = parseStep(s)
+		if err != nil {
 			return nil, "", err
 		}
 		if steps, ok := next.(path); ok {
@@ -190,7 +191,8 @@ func parseQuoted(s string) (next step, rest string, err error) {
 	var b strings.Builder
 	for inner := s[1:end]; inner != ""; {
 		var r rune
-		if r, _, inner, err = strconv.UnquoteChar(inner, s[0]); err != nil {
+		r, _, inner, err = strconv.UnquoteChar(inner, s[0])
+		if err != nil {
 			return nil, "", fmt.Errorf("unquote string %s error %w", s[:end+1], err)
 		}
 		b.WriteRune(r)
@@ -263,7 +265,8 @@ func parseFilter(s string) (next step, rest string, err error) {
 		left, right = s[:at], strings.TrimLeft(s[at:end], signs)
 		f.operator = s[at : end-len(right)]
 	}
-	if f.left, err = parsePath(left); err != nil {
+	f.left, err = parsePath(left)
+	if err != nil {
 		return nil, "", err
 	}
 	f.right, err = parsePath(right)

@@ -57,7 +57,8 @@ func Compile(text string, o Options) (*Pattern, error) {
 	source := regexp.QuoteMeta(text)
 	if o.Dialect != Fixed {
 		t := translator{rest: text, dialect: o.Dialect}
-		if source = t.alternatives(0); t.err != nil {
+		source = t.alternatives(0)
+		if t.err != nil {
 			return nil, t.err
 		}
 	}
@@ -81,7 +82,8 @@ func Compile(text string, o Options) (*Pattern, error) {
 		return nil, errTooLarge()
 	}
 	p := &Pattern{cost: 1 + len(program.Inst)*len(program.Inst)/512, left: Budget}
-	if p.first, err = regexp.Compile(flags + first); err == nil {
+	p.first, err = regexp.Compile(flags + first)
+	if err == nil {
 		p.resumed, err = regexp.Compile(flags + resumed)
 	}
 	if err != nil {
@@ -120,8 +122,11 @@ func (p *Pattern) Find(line string, from int) []int {
 	var match []int
 	if rest := line[start:]; len(rest) > shortLine {
 		match = re.FindReaderSubmatchIndex(&meter{p, rest})
-	} else if p.left -= p.cost * len(rest); p.left >= 0 {
-		match = re.FindStringSubmatchIndex(rest)
+	} else {
+		p.left -= p.cost * len(rest)
+		if p.left >= 0 {
+			match = re.FindStringSubmatchIndex(rest)
+		}
 	}
 	if match == nil || p.left < 0 {
 		return nil
@@ -141,7 +146,8 @@ type meter struct {
 }
 
 func (m *meter) ReadRune() (rune, int, error) {
-	if m.p.left -= m.p.cost; m.rest == "" || m.p.left < 0 {
+	m.p.left -= m.p.cost
+	if m.rest == "" || m.p.left < 0 {
 		return 0, 0, io.EOF
 	}
 	r, size := utf8.DecodeRuneInString(m.rest)

@@ -195,7 +195,8 @@ func (t *translator) bracket() string {
 			return out.String() + "]"
 		case strings.HasPrefix(t.rest, "[:"):
 			name, rest, closed := strings.Cut(t.rest[2:], ":]")
-			if t.rest = rest; !closed || !strings.Contains(classes, " "+name+" ") {
+			t.rest = rest
+			if !closed || !strings.Contains(classes, " "+name+" ") {
 				t.fail(syntaxError("Invalid character class name"))
 			}
 			out.WriteString("[:" + name + ":]")
@@ -204,7 +205,8 @@ func (t *translator) bracket() string {
 		default:
 			if from := take(); len(t.rest) > 1 && t.rest[0] == '-' && t.rest[1] != ']' {
 				t.rest = t.rest[1:]
-				if out.WriteByte('-'); take() < from {
+				out.WriteByte('-')
+				if take() < from {
 					t.fail(syntaxError("Invalid range end"))
 				}
 			}

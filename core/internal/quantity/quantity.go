@@ -49,7 +49,8 @@ func Parse(text string) (Quantity, error) {
 		fraction, rest = span(after, digits)
 	}
 	_, exponent := span(rest, "eEinumkKMGTP")
-	if _, exponent = cutSign(exponent); text == "" || strings.Trim(exponent, digits) != "" {
+	_, exponent = cutSign(exponent)
+	if text == "" || strings.Trim(exponent, digits) != "" {
 		return Quantity{}, errFormat
 	}
 	q, tens, twos, err := parseSuffix(rest)
@@ -61,7 +62,8 @@ func Parse(text string) (Quantity, error) {
 	}
 	q.nanos, _ = new(big.Int).SetString(sign+"0"+whole+fraction, 10) // only digits are left
 	q.nanos.Lsh(q.nanos, twos)
-	if tens += nanoDigits - len(fraction); tens >= 0 {
+	tens += nanoDigits - len(fraction)
+	if tens >= 0 {
 		q.nanos.Mul(q.nanos, pow10(tens))
 	} else {
 		q.nanos = divideUp(q.nanos, pow10(-tens))

@@ -63,7 +63,8 @@ func Parse(line string) (v Control, ok bool) {
 	for _, word := range words {
 		if len(word) > 2 && word[0] == '[' && word[len(word)-1] == ']' {
 			word = word[1 : len(word)-1]
-			if v.Initial = slices.Index(v.Values, word); v.Initial >= 0 { // it is in a range
+			v.Initial = slices.Index(v.Values, word)
+			if v.Initial >= 0 { // it is in a range
 				continue
 			}
 			v.Initial = len(v.Values)

@@ -52,7 +52,8 @@ func TestOtherFilesAreNamedOrLeftAlone(t *testing.T) {
 type endless struct{ read int }
 
 func (e *endless) Read(p []byte) (int, error) {
-	if e.read += len(p); e.read > 1<<20 {
+	e.read += len(p)
+	if e.read > 1<<20 {
 		return 0, io.ErrNoProgress
 	}
 	return copy(p, strings.Repeat("#", len(p))), nil

@@ -53,7 +53,8 @@ func (p *player) attempt(moves ...string) (a lesson.Attempt) {
 		}
 		for played := lesson.Take(l.File).Play(p.run, step); !played.Continue(portion); {
 		}
-		if a = l.Challenge.Judge(a, p.run); a.Solved {
+		a = l.Challenge.Judge(a, p.run)
+		if a.Solved {
 			p.quote(func(text *lesson.Prose) string { return text.Solved })
 			break
 		} else if a.Note > 0 {

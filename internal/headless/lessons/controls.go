@@ -19,7 +19,8 @@ func (l *Lesson) checkControls() {
 			}
 			var err error
 			other.File, err = lesson.ParseWith(l.ID, l.text, 1, chosen)
-			if other.Faults = nil; err != nil {
+			other.Faults = nil
+			if err != nil {
 				other.mistakes(l.Path, err)
 			} else if p := other.begin(slices.Concat(other.Start, other.Solution, []script.Statement{other.Goal})); p != nil {
 				p.play(other.Start)

@@ -70,7 +70,8 @@ func (l *Lesson) checkDirectedProse(p *lesson.Prose, english bool, say func(form
 	}
 	var challenge []string
 	if l.Challenge != nil {
-		if challenge = slices.Concat([]string{p.Challenge, p.Solved}, p.Notes, p.Hints); len(p.Hints) == 0 {
+		challenge = slices.Concat([]string{p.Challenge, p.Solved}, p.Notes, p.Hints)
+		if len(p.Hints) == 0 {
 			say("a challenge needs a hint")
 		}
 	}

@@ -18,7 +18,8 @@ func (l *Lesson) checkDrill() Result {
 	r := Result{Right: string(rune('A' + l.Drill.Cause))}
 	for seed := uint64(1); seed <= playedSeeds && len(l.Faults) == 0; seed++ {
 		f, err := lesson.ParseSeeded(l.ID, l.text, seed)
-		if l.mistakes(l.Path, err); err == nil {
+		l.mistakes(l.Path, err)
+		if err == nil {
 			r.Idle = l.takeDrill(f) || r.Idle
 		}
 		for i := range l.Faults {
@@ -40,7 +41,8 @@ func (l *Lesson) narrations(p *lesson.Prose) (list []*lesson.Prose) {
 		if err != nil || seen[f.Drill.Cause] { // checkDrill reports the error.
 			continue
 		}
-		if seen[f.Drill.Cause] = true; p.Fits(l.File) && !p.Fits(f) {
+		seen[f.Drill.Cause] = true
+		if p.Fits(l.File) && !p.Fits(f) {
 			l.fault(l.Path, f.Start[0].Where(), "cause %c lacks the text of its option or of a check", 'A'+f.Drill.Cause)
 		}
 		list = append(list, f.Drill.Narrate(p))
@@ -59,7 +61,8 @@ func (l *Lesson) takeDrill(f *lesson.File) (idle bool) {
 	untouched := t.Verify(l.playOn(p.run.World().Clone(), nil).run)
 	for !untouched.Continue(portion) {
 	}
-	if t.Judge(untouched); t.Done() {
+	t.Judge(untouched)
+	if t.Done() {
 		l.fault(l.Path, f.Drill.Checks()[0].Where(), "the checks pass even without doing anything")
 	}
 	p.play(f.Solution)

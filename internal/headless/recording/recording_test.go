@@ -49,7 +49,8 @@ func TestAStoredRecordingOpensWhole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if w.Advance(r.Known, 1<<30); r.Model == version.Model && !r.End.Matches(w) {
+	w.Advance(r.Known, 1<<30)
+	if r.Model == version.Model && !r.End.Matches(w) {
 		t.Errorf("the replay ends with %+v, not %+v", EndOf(w), r.End)
 	}
 	if value, _, _ := w.Leader().Store().Get("/config/image", 0); value.Value != "v3" {

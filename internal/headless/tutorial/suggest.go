@@ -20,7 +20,8 @@ var passwordOwner = lazy.Regexp(`(?:--user[= ]+|ETCDCTL_USER=|user add )["']?([\
 // suggest returns a blank with the value that fits it best.
 func (s *Session) suggest(at plan.Blank) Blank {
 	b := Blank{Written: at.Written}
-	if b.Value, b.certain = s.values.chosen[at.Written]; b.certain {
+	b.Value, b.certain = s.values.chosen[at.Written]
+	if b.certain {
 		return b
 	}
 

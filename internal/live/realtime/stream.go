@@ -120,7 +120,8 @@ func (s *Stream) Receive(ctx context.Context) (client.Delivery, error) {
 
 func (s *Stream) pop() (d client.Delivery, ok bool) {
 	s.mu.Lock()
-	if ok = len(s.backlog) > 0; ok {
+	ok = len(s.backlog) > 0
+	if ok {
 		d = s.backlog[0]
 		s.backlog[0] = client.Delivery{}
 		s.backlog = s.backlog[1:]

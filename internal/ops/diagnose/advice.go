@@ -95,7 +95,10 @@ func (r *Report) advise(f *Finding) Advice {
 	c := f.Cause
 	advice, checks := Advice{Look: c.Look, Fix: c.Fix, Risks: c.Risks, Recipe: c.Recipe}, c.Checks
 	if x := remedies[c.Index()][r.situation()]; x.fix != "" {
-		if advice.Fix, advice.Risks, advice.Recipe = x.fix, x.risks, x.recipe; x.check != "" {
+		advice.Fix = x.fix
+		advice.Risks = x.risks
+		advice.Recipe = x.recipe
+		if x.check != "" {
 			checks, advice.Look = []string{x.check}, x.look
 		}
 	}
@@ -214,7 +217,8 @@ type distribution struct {
 const searchedLines = 2000
 
 func (d *distribution) observe(line string) {
-	if d.lines++; d.lines > searchedLines {
+	d.lines++
+	if d.lines > searchedLines {
 		return
 	}
 	for _, candidate := range runbook.Distributions {

@@ -17,7 +17,8 @@ func told(findings ...Finding) (all string) {
 		if recipe := f.Advice.Recipe; recipe != nil {
 			all += strings.Join(f.Advice.Cautions, "") + recipe.Title + recipe.When
 			for _, step := range recipe.Steps {
-				if all += step.Say; step.Block != "" {
+				all += step.Say
+				if step.Block != "" {
 					all += runbook.Join(step.Block).Text
 				}
 			}

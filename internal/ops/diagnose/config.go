@@ -72,7 +72,8 @@ func (c *configuration) arguments(e *input.Entry) {
 // proves nothing.
 func rejectedFlags(a *Analysis, e *Evidence) {
 	var timers Evidence
-	if badTimers(a, &timers); timers.Lines == nil {
+	badTimers(a, &timers)
+	if timers.Lines == nil {
 		e.quote(a.config.refused)
 		e.Detail = a.config.refusal
 	}

@@ -85,7 +85,8 @@ func (a *Analysis) remark(e *input.Entry, meaning *messages.Meaning) {
 		i, a.remarks = len(a.remarks), append(a.remarks, kind)
 	}
 	r := &a.remarks[i]
-	if r.Count++; r.Count == 1 || kind.Fatal && !r.Fatal {
+	r.Count++
+	if r.Count == 1 || kind.Fatal && !r.Fatal {
 		r.Line, r.Fatal = e.Line.Quote(), kind.Fatal
 	}
 }
@@ -136,7 +137,8 @@ func (a *Analysis) suggestions() (list []Evidence) {
 		}
 		for id := range causeCount {
 			if slices.Contains(r.Meaning.Suggests, Causes[id].ID) {
-				if rule.Points[id] = enough; r.Fatal {
+				rule.Points[id] = enough
+				if r.Fatal {
 					rule.Points[id] = strong + 2
 				}
 			}

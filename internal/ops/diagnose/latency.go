@@ -102,7 +102,8 @@ func (l *latency) observe(e *input.Entry) {
 		l.samples = append(l.samples[:0], l.samples[samplesMax/2:]...)
 	}
 	took := e.Duration("took") + e.Duration("duration")
-	if l.samples = append(l.samples, took); took > l.worst {
+	l.samples = append(l.samples, took)
+	if took > l.worst {
 		l.worst, l.lines = took, append(l.lines[:min(1, len(l.lines))], e.Line.Quote())
 	}
 }
@@ -111,7 +112,8 @@ func (l *latency) observe(e *input.Entry) {
 // request, whereas the wait for a disk depends on what is queued.
 func steadyDelay(a *Analysis, e *Evidence) {
 	samples := a.latency.samples
-	if slices.Sort(samples); !a.hit("slow-small-requests").repeated {
+	slices.Sort(samples)
+	if !a.hit("slow-small-requests").repeated {
 		return
 	}
 	for i, half := 0, len(samples)*3/5; i+half < len(samples); i++ {
@@ -162,8 +164,10 @@ func pauseWithVotes(a *Analysis, e *Evidence) {
 // pauseWithFastDisk finds such a heartbeat on a cluster whose histograms rule out the disk.
 func pauseWithFastDisk(a *Analysis, e *Evidence) {
 	var fast Evidence
-	if fastFsync(a, &fast); fast.Lines != nil {
-		if longPause(a, e); e.Lines != nil {
+	fastFsync(a, &fast)
+	if fast.Lines != nil {
+		longPause(a, e)
+		if e.Lines != nil {
 			e.quote(fast.Lines...)
 		}
 	}
@@ -263,7 +267,8 @@ func fastFsync(a *Analysis, e *Evidence) {
 	var slow Evidence
 	slowFsync(a, &slow)
 	marginalFsync(a, &slow)
-	if fsyncStalls(a, &slow); slow.Lines != nil {
+	fsyncStalls(a, &slow)
+	if slow.Lines != nil {
 		return
 	}
 	for _, h := range a.in.Histograms {
@@ -296,7 +301,8 @@ func slowRoundTrip(a *Analysis, e *Evidence) { a.roundTrips(e, 100*millisecond) 
 
 func marginalRoundTrip(a *Analysis, e *Evidence) {
 	var slow Evidence
-	if slowRoundTrip(a, &slow); slow.Lines == nil {
+	slowRoundTrip(a, &slow)
+	if slow.Lines == nil {
 		a.roundTrips(e, 50*millisecond)
 	}
 }

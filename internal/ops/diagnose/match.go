@@ -106,7 +106,8 @@ func (h *hit) add(rule *Rule, e *input.Entry, writer *source) {
 	if n := len(h.occasions); h.repeated || n > 0 && distance(h.occasions[n-1], e.At) < burstGap {
 		return
 	}
-	if h.occasions = append(h.occasions, e.At); len(h.occasions) >= rule.Repeats {
+	h.occasions = append(h.occasions, e.At)
+	if len(h.occasions) >= rule.Repeats {
 		h.repeated, h.occasions = distance(h.occasions[0], e.At) <= burstWindow, h.occasions[1:]
 	}
 }

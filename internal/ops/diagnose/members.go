@@ -130,7 +130,8 @@ func (r *roster) complete(in *input.Reader, initialCluster string) {
 	for _, row := range in.Members {
 		if m := r.get(row.ID); m != nil {
 			m.name, m.clientURLs, m.learner, m.listed = row.Name, row.ClientURLs, row.Learner, true
-			if m.peerURL, _, _ = strings.Cut(row.PeerURLs, ","); !row.Learner {
+			m.peerURL, _, _ = strings.Cut(row.PeerURLs, ",")
+			if !row.Learner {
 				r.voters++
 			}
 		}

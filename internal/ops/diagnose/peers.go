@@ -213,7 +213,8 @@ func (t *timeline) recurs(m *member, kind eventKind, excuses func(eventKind) boo
 		if excuses(e.kind) {
 			times = times[:0]
 		} else if e.kind == kind && e.member == m {
-			if times = append(times, e.at); len(times) >= often && e.at-times[len(times)-often] <= window {
+			times = append(times, e.at)
+			if len(times) >= often && e.at-times[len(times)-often] <= window {
 				return true
 			}
 		}
@@ -276,7 +277,8 @@ func leaderlessWithoutPeers(a *Analysis, e *Evidence) {
 // twoDown finds two members that are down in a cluster whose size the input does not state.
 func twoDown(a *Analysis, e *Evidence) {
 	var down Evidence
-	if peerDown(a, &down); len(down.Members) == 2 && a.roster.voters == 0 && a.roster.size() <= 3 {
+	peerDown(a, &down)
+	if len(down.Members) == 2 && a.roster.voters == 0 && a.roster.size() <= 3 {
 		*e = down
 	}
 }

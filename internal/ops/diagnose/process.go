@@ -90,7 +90,8 @@ func terminated(a *Analysis, e *Evidence) {
 
 func terminatedAgain(a *Analysis, e *Evidence) {
 	if a.hit("shutdown").count >= 3 {
-		if restartLoop(a, e); e.Lines != nil {
+		restartLoop(a, e)
+		if e.Lines != nil {
 			e.quote(a.timeline.stopLine)
 		}
 	}

@@ -44,10 +44,12 @@ func weigh(id CauseID, evidence []Evidence) candidate {
 	c, ambiguous := candidate{cause: id}, 0
 	for _, e := range evidence {
 		points := int(e.Rule.Points[id])
-		if c.total += points; e.hint && points > 0 {
+		c.total += points
+		if e.hint && points > 0 {
 			continue
 		}
-		switch c.solid += points; {
+		c.solid += points
+		switch {
 		case points > 0 && (e.Rule.Absence || e.vague):
 		case points > 0 && e.Rule.Ambiguous:
 			ambiguous += points / 2
@@ -122,7 +124,8 @@ func withoutSymptoms(all []candidate, evidence []Evidence) (kept []candidate) {
 				continue
 			}
 			affected, others := finding(root, evidence).Members, finding(c, evidence).Members
-			if c.total = min(c.total, root.total*2/3); c.cause != QuorumLost &&
+			c.total = min(c.total, root.total*2/3)
+			if c.cause != QuorumLost &&
 				(affected == nil || len(others) <= len(affected) || root.cause == QuorumLost) {
 				c.total = 0
 			}
@@ -166,7 +169,8 @@ func adds(c candidate, better []candidate, evidence []Evidence) bool {
 // decide marks the findings that rest on the same evidence as the best and have nearly as many points.
 func (r *Report) decide(chosen []candidate, evidence []Evidence) {
 	tenths := 7
-	if r.Verdict = Found; len(chosen) > 0 && chosen[0].solid < enough && chosen[0].cause != EtcdUnreachable {
+	r.Verdict = Found
+	if len(chosen) > 0 && chosen[0].solid < enough && chosen[0].cause != EtcdUnreachable {
 		tenths = 6
 	}
 	for i, c := range chosen {
@@ -197,7 +201,8 @@ func finding(c candidate, evidence []Evidence) Finding {
 			case points < 0:
 				f.Against = append(f.Against, e)
 			case points > 0:
-				if f.Evidence = append(f.Evidence, e); f.Members == nil && (!e.hint || c.solid <= 0) {
+				f.Evidence = append(f.Evidence, e)
+				if f.Members == nil && (!e.hint || c.solid <= 0) {
 					f.Members = e.Members
 				}
 			}

@@ -88,7 +88,8 @@ func TestRandomFaultsInTheSimulator(t *testing.T) {
 					ids(r), want, r.Unknown, text)
 			}
 			// Logs alone cannot always decide, but they must not rule out the cause.
-			if r = diagnose(t, logs); first(r) != want && !isTied(r, want) {
+			r = diagnose(t, logs)
+			if first(r) != want && !isTied(r, want) {
 				t.Errorf("got %v from the logs, want %q. Pass this to etcdscope run -logs:\n%s", ids(r), want, text)
 			}
 		})

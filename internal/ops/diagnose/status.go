@@ -67,7 +67,8 @@ func noneHasLeader(a *Analysis, e *Evidence) {
 
 func quorumWorks(a *Analysis, e *Evidence) {
 	var ended Evidence
-	if majorityReturned(a, &ended); ended.Lines == nil {
+	majorityReturned(a, &ended)
+	if ended.Lines == nil {
 		with, _ := a.leadership()
 		e.Lines = with.Lines[:min(1, len(with.Lines))]
 	}
@@ -188,7 +189,8 @@ func (a *Analysis) differ(e *Evidence, property func(*input.Status) string) {
 	var first *input.Status
 	for i := range a.in.Statuses {
 		if s := &a.in.Statuses[i]; property(s) != "" {
-			if first = cmp.Or(first, s); property(s) != property(first) {
+			first = cmp.Or(first, s)
+			if property(s) != property(first) {
 				e.quote(first.Line, s.Line)
 				return
 			}

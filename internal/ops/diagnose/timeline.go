@@ -187,7 +187,8 @@ func (t *timeline) replay(r *roster, statuses []input.Status) {
 	t.sort()
 	restartedAt := int64(-replaying)
 	for _, e := range t.events {
-		if t.end = e.at; e.kind <= transferred {
+		t.end = e.at
+		if e.kind <= transferred {
 			t.moments = append(t.moments, e.at)
 		}
 		if e.kind == stopping {
@@ -198,7 +199,8 @@ func (t *timeline) replay(r *roster, statuses []input.Status) {
 		}
 		switch s := &e.member.state; e.kind {
 		case restarted, started, contacted:
-			if t.hasContact = true; e.kind != contacted {
+			t.hasContact = true
+			if e.kind != contacted {
 				t.lifecycle, s.outage.kinds[started], s.campaign = true, true, campaign{}
 			}
 			if e.kind == restarted {

@@ -68,7 +68,8 @@ func (s *scanner) read(word string) {
 	name, value, glued := strings.Cut(strings.TrimPrefix(word, "--env="), "=")
 	switch program := path.Base(word); {
 	case word == endOfLine:
-		if s.exporting = false; s.owner == otherProgram || !isFlag(s.peek()) {
+		s.exporting = false
+		if s.owner == otherProgram || !isFlag(s.peek()) {
 			s.owner = anyone
 		}
 	case word == "export":
@@ -184,7 +185,8 @@ func (s *scanner) readFlag(name, value string, glued bool) {
 		}
 		value, glued = "true", true
 	}
-	if m.args[flag] = s.value(value, glued); certain {
+	m.args[flag] = s.value(value, glued)
+	if certain {
 		m.command = append(m.command, flag)
 	}
 }

@@ -42,7 +42,8 @@ func (imp *Import) checkGates(flags map[string]string) {
 	for _, gate := range splitGates(flags["feature-gates"]) {
 		name, value, _ := strings.Cut(gate, "=")
 		var err error
-		if on[name], err = strconv.ParseBool(value); err != nil {
+		on[name], err = strconv.ParseBool(value)
+		if err != nil {
 			imp.refuse(msg.New("The feature gate %s must be set to true or false.", name))
 		}
 		set[name] = true
@@ -54,7 +55,8 @@ func (imp *Import) checkGates(flags map[string]string) {
 		if g.Flag == "" || flags[g.Flag] == "" || !imp.has(g.Flag) {
 			continue
 		}
-		if on[g.Name] = flags[g.Flag] == "true"; set[g.Name] {
+		on[g.Name] = flags[g.Flag] == "true"
+		if set[g.Name] {
 			imp.refuse(bothSet("--"+g.Flag, "--feature-gates="+g.Name))
 		}
 	}

@@ -38,7 +38,8 @@ func readMembers(text string) (members []*member, notes []msg.Text, invalid erro
 	}
 	for _, d := range documents {
 		before, v := len(r.members), d.value
-		switch r.search(v, "", 0); {
+		r.search(v, "", 0)
+		switch {
 		case len(r.members) > before, v.Has("spec"), v.Has("items"), v.Get("services").Kind == json.IsObject:
 		case slices.ContainsFunc(v.Keys, isConfigKey):
 			r.members = append(r.members, fromConfigFile(v))
@@ -97,7 +98,8 @@ func (r *reader) search(v json.Value, key string, replicas int) {
 		r.container(v, key, nil)
 	default:
 		for i, child := range v.List {
-			if key = ""; v.Kind == json.IsObject {
+			key = ""
+			if v.Kind == json.IsObject {
 				key = v.Keys[i]
 			}
 			r.search(child, key, replicas)

@@ -152,7 +152,8 @@ func checkTimers(flags map[string]string) error {
 	var pairs []config.Pair
 	for _, name := range []string{"heartbeat-interval", "election-timeout"} {
 		p := config.Pair{Key: name, Value: cmp.Or(flags[name], etcdDefault(name))}
-		if pairs = append(pairs, p); config.Check(p) != nil {
+		pairs = append(pairs, p)
+		if config.Check(p) != nil {
 			return nil
 		}
 	}

@@ -53,7 +53,8 @@ func discoveryFlag(flags map[string]string) string {
 func (imp *Import) setSize(members []*member, flags []map[string]string) (names []string) {
 	first, cluster := members[0], longestCluster(flags)
 	size := len(members)
-	switch names = listedNames(cluster); {
+	names = listedNames(cluster)
+	switch {
 	case names != nil:
 		size = len(names)
 		imp.note(msg.New("The URLs in --initial-cluster cannot be used, so the members have default addresses."))

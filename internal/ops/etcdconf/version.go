@@ -32,7 +32,8 @@ func (imp *Import) readVersion(text string, members []*member) {
 	}
 	for _, match := range release.FindAllStringSubmatch(strings.Join(list, " "), -1) {
 		minor, _ := strconv.ParseInt(match[1], 10, 64) // two digits
-		if minor = max(minor, 1); !imp.Tagged || minor < imp.minor {
+		minor = max(minor, 1)
+		if !imp.Tagged || minor < imp.minor {
 			imp.minor, imp.Tagged = minor, true
 		}
 	}

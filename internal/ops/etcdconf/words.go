@@ -77,7 +77,8 @@ func expand(value string, variables map[string]string) string {
 	var out strings.Builder
 	for rest := value; ; {
 		before, after, found := strings.Cut(rest, "$")
-		if out.WriteString(before); out.Len() > script.ClusterBytesMax {
+		out.WriteString(before)
+		if out.Len() > script.ClusterBytesMax {
 			return value
 		} else if !found {
 			return out.String()

@@ -51,7 +51,8 @@ func (db *DB) deletions(most int, threshold int64) []Deletion {
 		switch k := db.Keys[s.key]; {
 		case k.HadLease:
 		case k.Deleted && s.revision == k.Revision:
-			if score += deleteScore; score > burst.score {
+			score += deleteScore
+			if score > burst.score {
 				burst = Deletion{After: cmp.Or(burst.After, s.revision-1), Last: s.revision, score: score}
 			}
 		case !seen[s.key] || k.Tombstones > 1:

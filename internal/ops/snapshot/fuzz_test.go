@@ -60,7 +60,8 @@ func exercise(t *testing.T, file []byte) {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	db, err := snapshot.Read(bytes.NewReader(file), int64(len(file)), snapshot.Options{})
-	if runtime.ReadMemStats(&after); after.TotalAlloc-before.TotalAlloc > uint64(4<<20+50*len(file)) {
+	runtime.ReadMemStats(&after)
+	if after.TotalAlloc-before.TotalAlloc > uint64(4<<20+50*len(file)) {
 		t.Fatalf("%d bytes were allocated for a file of %d", after.TotalAlloc-before.TotalAlloc, len(file))
 	}
 	if err != nil {
@@ -71,7 +72,8 @@ func exercise(t *testing.T, file []byte) {
 		t.Fatalf("the parts do not add up: %+v", s)
 	}
 	report := advice.For(db)
-	if report.Rehearsal(); report.WriteJSON(io.Discard) != nil || report.Finding.IsZero() {
+	report.Rehearsal()
+	if report.WriteJSON(io.Discard) != nil || report.Finding.IsZero() {
 		t.Fatal("there is no report")
 	}
 	db.Split("", 10)

@@ -73,7 +73,8 @@ func folder(name string, from int) string {
 	if strings.IndexByte(name, '/') < 0 && name != compactorKey {
 		separators = ":.|_-"
 	}
-	if from = min(max(from, 1), len(name)); from < len(name) {
+	from = min(max(from, 1), len(name))
+	if from < len(name) {
 		if i := strings.IndexAny(name[from:], separators); i >= 0 {
 			return name[:from+i+1]
 		}
@@ -97,7 +98,8 @@ func (db *DB) recognize() {
 		}
 	}
 	// The API server's --etcd-prefix may be anything. Several clusters in one etcd are told apart by their prefixes.
-	if db.roots = []string{"/registry/", "/kubernetes.io/", "/openshift.io/"}; len(roots) == 1 {
+	db.roots = []string{"/registry/", "/kubernetes.io/", "/openshift.io/"}
+	if len(roots) == 1 {
 		db.roots = append(roots, db.roots...)
 	}
 }
@@ -123,7 +125,8 @@ func (db *DB) addUp() {
 			db.ByResource[name] = t
 		}
 		t.Add(k)
-		if db.Total.Add(k); k.HasLease {
+		db.Total.Add(k)
+		if k.HasLease {
 			db.KeysWithLease++
 		}
 	}
@@ -231,7 +234,8 @@ func (db *DB) split(prefix string, most int, groupOf func(name string) string) (
 		}
 		g := folders[name]
 		if g == nil {
-			if g = (&Group{Prefix: name}); len(folders) == maxGroups {
+			g = (&Group{Prefix: name})
+			if len(folders) == maxGroups {
 				return all, nil
 			}
 			folders[name] = g

@@ -47,7 +47,8 @@ type Record struct {
 const valueField = 5
 
 func parseRecord(e bolt.Entry) (r Record, valid bool) {
-	if r.Revision, valid = parseRevision(e.Key); !valid {
+	r.Revision, valid = parseRevision(e.Key)
+	if !valid {
 		return r, false
 	}
 	var modified int64
@@ -188,7 +189,8 @@ func (db *DB) addLeaf(n *bolt.Node) error {
 			}
 			continue
 		}
-		if db.Revision = max(db.Revision, r.Revision); len(r.Key) == 0 {
+		db.Revision = max(db.Revision, r.Revision)
+		if len(r.Key) == 0 {
 			continue
 		}
 		k := db.keyNamed(r.Key)

@@ -100,7 +100,8 @@ func (db *DB) SetChecksum(c Checksum) {
 	if db.Checksum != Unchecked {
 		return
 	}
-	if db.Checksum = c; c == Differs {
+	db.Checksum = c
+	if c == Differs {
 		db.Damage = append(db.Damage, msg.New("The checksum does not match, so the file has changed since it was saved."))
 	}
 }

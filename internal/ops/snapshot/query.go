@@ -44,7 +44,8 @@ func (db *DB) Value(k *Key, v Version) (Record, error) {
 	}
 	for i := range leaf.Len() {
 		if r, valid := parseRecord(leaf.Entry(i)); valid && r.Revision == v.Revision && string(r.Key) == k.Name {
-			if v.skip--; v.skip >= 0 {
+			v.skip--
+			if v.skip >= 0 {
 				continue
 			}
 			r.Key, r.Value = bytes.Clone(r.Key), bytes.Clone(r.Value)
@@ -125,7 +126,8 @@ func (db *DB) Top(most int, score func(*Key) int64) []*Key {
 	top, least := byScore(most, score), int64(1)
 	for _, k := range db.Keys {
 		if score(k) >= least {
-			if top.add(k); len(top.list) == most {
+			top.add(k)
+			if len(top.list) == most {
 				least = score(top.list[most-1])
 			}
 		}
@@ -160,7 +162,8 @@ func (db *DB) Search(query string, most int) (found []*Key, count int) {
 		if escaped {
 			name = object.Escape(name)
 		}
-		if name = strings.ToLower(name); k.Deleted && slices.Contains(words, "deleted") {
+		name = strings.ToLower(name)
+		if k.Deleted && slices.Contains(words, "deleted") {
 			name += " deleted"
 		}
 		if !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(name, word) }) {

@@ -85,7 +85,8 @@ func readOnce(file io.ReaderAt, size int64, o Options) (*DB, error) {
 	db := &DB{FileBytes: size, PageSize: f.PageSize, Checksum: Absent, Revision: 1, file: f, index: newIndex(),
 		Archive: o.Archive, source: file, Pages: make([]Page, len(f.Uses))}
 	otherPages, err := db.readBuckets()
-	if f.Progress = nil; err != nil {
+	f.Progress = nil
+	if err != nil {
 		return nil, err
 	}
 	db.Revision = max(db.Revision, db.CompactRevision)
@@ -144,7 +145,8 @@ func (db *DB) readBuckets() (pages int64, err error) {
 			}
 			for k := range n.Len() {
 				e := n.Entry(k)
-				if packer.Add(int64(len(e.Key)), int64(len(e.Value))); !db.addFact(names[i], e) {
+				packer.Add(int64(len(e.Key)), int64(len(e.Value)))
+				if !db.addFact(names[i], e) {
 					db.reportEntry(e)
 				}
 			}

@@ -44,9 +44,12 @@ func (db *DB) measure(otherPages int64) {
 	}
 	packer, packed := bolt.Packer{PageSize: db.PageSize}, make([]bool, len(db.Keys))
 	for s := range db.index.all() {
-		if k := db.Keys[s.key]; k.Revision != s.revision || packed[s.key] {
+		k := db.Keys[s.key]
+		if k.Revision != s.revision || packed[s.key] {
 			continue
-		} else if packed[s.key] = true; !k.Deleted {
+		}
+		packed[s.key] = true
+		if !k.Deleted {
 			packer.Add(revisionBytes, int64(k.recordBytes))
 			db.mark(k.offset, revisionBytes+int64(k.recordBytes), CurrentPage)
 		} else if s.revision == db.Revision && db.ClusterVersion != "3.4.0" {

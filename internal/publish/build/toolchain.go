@@ -51,7 +51,8 @@ func GetToolchain(ctx context.Context, root, name string) (Toolchain, error) {
 	if err != nil || t.matches(name) {
 		return t, err
 	}
-	if t, err = askToolchain(ctx, root, "GOTOOLCHAIN="+name); err != nil {
+	t, err = askToolchain(ctx, root, "GOTOOLCHAIN="+name)
+	if err != nil {
 		return t, fmt.Errorf("cannot get %s: %w", name, err)
 	}
 	if !t.matches(name) {

@@ -118,7 +118,8 @@ func addGallery(files map[string][]byte, site *layout.Site, scripts, lessons []s
 	}
 	links := make([]string, len(exhibits))
 	for i := range exhibits {
-		if links[i], err = exhibits[i].publish(files); err != nil {
+		links[i], err = exhibits[i].publish(files)
+		if err != nil {
 			return fmt.Errorf("%s: %w", exhibits[i].ID, err)
 		}
 	}

@@ -35,7 +35,8 @@ func mustPublish(t *testing.T, wasm string) (dir string, read func(name string) 
 		d.files[name] = []byte("content")
 	}
 	for _, name := range []string{"index.html", "embed.html", "lessons/S1.txt"} {
-		if d.files[name], err = site.File(name); err != nil {
+		d.files[name], err = site.File(name)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

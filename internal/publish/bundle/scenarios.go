@@ -56,7 +56,8 @@ func galleryFiles(site *layout.Site, scripts string, lessons []scenario) (map[st
 	group.SetLimit(min(runtime.GOMAXPROCS(0), maxParallelRuns))
 	for i, file := range files {
 		group.Go(func() (err error) {
-			if list[i], err = readScenario(file); err != nil {
+			list[i], err = readScenario(file)
+			if err != nil {
 				return fmt.Errorf("%s: %w", file, err)
 			}
 			return nil
@@ -140,7 +141,8 @@ func about(text string) string {
 		if !is {
 			break
 		}
-		if comment = strings.TrimSpace(comment); !strings.HasPrefix(comment, "etcdscope ") {
+		comment = strings.TrimSpace(comment)
+		if !strings.HasPrefix(comment, "etcdscope ") {
 			words = append(words, comment)
 		}
 	}

@@ -111,7 +111,8 @@ func moduleDir(ctx context.Context, m debug.Module) (string, error) {
 	}
 	output, err := goCommand("mod", "download", "-json", m.Path+"@"+m.Version)
 	var module struct{ Dir, Sum, Error string }
-	if err = errors.Join(err, json.Unmarshal(output, &module)); err != nil {
+	err = errors.Join(err, json.Unmarshal(output, &module))
+	if err != nil {
 		return "", fmt.Errorf("cannot download the sources of %s: %s (%w)", m.Version, module.Error, err)
 	}
 	if module.Sum != m.Sum {

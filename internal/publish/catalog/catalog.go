@@ -83,10 +83,12 @@ func (x *extractor) add(file string, m Message) {
 	}
 	all := &x.messages[i]
 	// A message that also has a plural form shares that entry, and uses its first translation.
-	if all.Plural = cmp.Or(all.Plural, m.Plural); m.Plural != "" && all.Plural != m.Plural {
+	all.Plural = cmp.Or(all.Plural, m.Plural)
+	if m.Plural != "" && all.Plural != m.Plural {
 		x.problems = append(x.problems, fmt.Errorf("%s: %q has another plural in %s", file, m.ID, all.Files[0]))
 	}
-	if all.Format = all.Format || m.Format; !slices.Contains(all.Files, file) {
+	all.Format = all.Format || m.Format
+	if !slices.Contains(all.Files, file) {
 		all.Files = append(all.Files, file)
 	}
 }

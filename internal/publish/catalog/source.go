@@ -124,11 +124,14 @@ func (s *goSource) visit(n ast.Node) bool {
 
 func (s *goSource) message(call *ast.CallExpr, sig signature) (m Message, err error) {
 	args := call.Args[sig.at:]
-	if m.ID, err = s.constant(args[0]); err != nil {
+	m.ID, err = s.constant(args[0])
+	if err != nil {
 		return Message{}, err
 	}
-	if args = args[1:]; sig.plural {
-		if m.Plural, err = s.constant(args[0]); err != nil {
+	args = args[1:]
+	if sig.plural {
+		m.Plural, err = s.constant(args[0])
+		if err != nil {
 			return Message{}, err
 		}
 		args = args[1:]

@@ -52,7 +52,8 @@ func (p *Page) checkForm() error {
 			if n.Level == 1 || n.Level > level+1 {
 				report(p.line(n), "headings start at ## and skip no level")
 			}
-			if level = n.Level; level == 2 {
+			level = n.Level
+			if level == 2 {
 				lastSection = p.plainText(n)
 			}
 		case *ast.RawHTML, *ast.HTMLBlock, *ast.Image, *ast.CodeBlock:

@@ -48,7 +48,8 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 			g, err := Load(module)
 			if err == nil {
 				p := g.Page(Dir + "/" + c.page)
-				if err = g.Check(p); err == nil || strings.HasPrefix(c.from, "{{") && c.page == en {
+				err = g.Check(p)
+				if err == nil || strings.HasPrefix(c.from, "{{") && c.page == en {
 					_, err = g.complete(p)
 				}
 			}

@@ -93,7 +93,8 @@ func (s *sketch) translate(f fence) error {
 	labels, translations := figure.Labels(original.spec.Script), map[string]string{}
 	for i, line := range strings.Split(f.body, "\n") {
 		from, to, _ := strings.Cut(line, "=>")
-		if from = strings.TrimSpace(from); from != "" && !slices.Contains(labels, from) {
+		from = strings.TrimSpace(from)
+		if from != "" && !slices.Contains(labels, from) {
 			return s.page.problem(f.line+1+i, "the English figure has no label %q; it has %q", from, labels)
 		}
 		if !slices.Equal(factsIn(from), factsIn(to)) {

@@ -62,7 +62,8 @@ func TestTheGuideBuilds(t *testing.T) {
 		}
 		first := map[string]string{}
 		for _, m := range size.FindAllStringSubmatch(string(content), -1) {
-			if first[m[1]] = cmp.Or(first[m[1]], m[2]); m[2] != first[m[1]] {
+			first[m[1]] = cmp.Or(first[m[1]], m[2])
+			if m[2] != first[m[1]] {
 				t.Errorf("%s: at a width of %s, the picture grows from %s to %s", name, m[1], first[m[1]], m[2])
 				break
 			}
@@ -81,7 +82,8 @@ func TestTheChaptersCoverTheArticle(t *testing.T) {
 		}
 	}
 	slices.Sort(rows)
-	if covered = slices.Compact(slices.Sorted(slices.Values(covered))); !slices.Equal(covered, rows) {
+	covered = slices.Compact(slices.Sorted(slices.Values(covered)))
+	if !slices.Equal(covered, rows) {
 		t.Errorf("the chapters cover %v, want A1 to A25", covered)
 	}
 }

@@ -38,7 +38,8 @@ func parse(markdown string) *document {
 			continue
 		}
 		id := slug(d.plainText(h))
-		if uses[id]++; uses[id] > 1 {
+		uses[id]++
+		if uses[id] > 1 {
 			id += "-" + strconv.Itoa(uses[id]-1)
 		}
 		h.SetAttributeString("id", []byte(id))
@@ -91,7 +92,8 @@ func (d *document) plainText(root ast.Node) string {
 			if !n.IsRaw() {
 				value = util.ResolveEntityNames(util.UnescapePunctuations(value))
 			}
-			if out = append(out, value...); n.SoftLineBreak() {
+			out = append(out, value...)
+			if n.SoftLineBreak() {
 				out = append(out, ' ')
 			}
 		case *ast.FencedCodeBlock:

@@ -91,8 +91,10 @@ func (g *Guide) readPage(e *edition, source string) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.original = p; e.language != english {
-		if p.original = g.in(english, p); p.original == nil {
+	p.original = p
+	if e.language != english {
+		p.original = g.in(english, p)
+		if p.original == nil {
 			return nil, p.problem(1, "there is no valid English page %s", p.name)
 		}
 		p.subject = p.original.subject

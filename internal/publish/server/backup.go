@@ -62,7 +62,8 @@ func Restore(ctx context.Context, file, backup string) (previous string, err err
 	if err := snapshot(ctx, source, restored); err != nil {
 		return "", fmt.Errorf("%s is not a usable etcdscope backup, so nothing was changed: %w", backup, err)
 	}
-	if previous, err = moveAside(file); err != nil {
+	previous, err = moveAside(file)
+	if err != nil {
 		return previous, err
 	}
 	return previous, os.Rename(restored, file)
@@ -97,7 +98,8 @@ func moveAside(file string) (dir string, err error) {
 			continue
 		}
 		if dir == "" {
-			if dir, err = os.MkdirTemp(filepath.Dir(file), "before-restore-"); err != nil {
+			dir, err = os.MkdirTemp(filepath.Dir(file), "before-restore-")
+			if err != nil {
 				return "", err
 			}
 		}

@@ -30,10 +30,12 @@ func (s *Server) Classroom(ctx context.Context, home string) (site.Class, error)
 			return c, nil
 		}
 	}
-	if c, err = site.OpenClass(ctx, s.classes, home); err != nil {
+	c, err = site.OpenClass(ctx, s.classes, home)
+	if err != nil {
 		return c, err
 	}
-	if data, err = json.Marshal(c); err != nil {
+	data, err = json.Marshal(c)
+	if err != nil {
 		return c, err
 	}
 	return c, os.WriteFile(file, data, 0o600)

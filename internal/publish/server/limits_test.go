@@ -50,10 +50,12 @@ func TestAnAddressHas600RequestsAMinute(t *testing.T) {
 				t.Fatalf("request %d: the limit is not 600", n)
 			}
 		}
-		if time.Sleep(time.Minute - time.Nanosecond); !limited() {
+		time.Sleep(time.Minute - time.Nanosecond)
+		if !limited() {
 			t.Error("the limit ends before the minute does")
 		}
-		if time.Sleep(time.Nanosecond); limited() {
+		time.Sleep(time.Nanosecond)
+		if limited() {
 			t.Error("the limit outlasts the minute")
 		}
 	})
@@ -69,7 +71,8 @@ func TestASlowPageIsDroppedAtItsLimits(t *testing.T) {
 		if dropped {
 			t.Errorf("a page that is %d messages of %d bytes behind is dropped", c.messages, c.bytes)
 		}
-		if page.enqueue([]byte{0}); !dropped {
+		page.enqueue([]byte{0})
+		if !dropped {
 			t.Errorf("a page that is more than %d messages of %d bytes behind stays", c.messages, c.bytes)
 		}
 	}

@@ -63,7 +63,8 @@ func (r *room) run() {
 			r.startSave()
 		case <-r.classes.closing:
 			for range 2 { // The first round may only finish a save that was already in progress.
-				if r.startSave(); r.saving != nil {
+				r.startSave()
+				if r.saving != nil {
 					r.finishSave(<-r.saving)
 				}
 			}
@@ -158,7 +159,8 @@ func (r *room) connect(ctx context.Context, socket *websocket.Conn) {
 	silence := time.AfterFunc(enterTimeout, cancel)
 	for stays := true; stays; {
 		message, err := c.read(ctx, limit)
-		if silence.Stop(); err != nil {
+		silence.Stop()
+		if err != nil {
 			break
 		}
 		stays = false

@@ -272,7 +272,8 @@ func TestTheGuideLearnsTheSitesURL(t *testing.T) {
 	} {
 		for _, target := range []string{"/sitemap.xml", "/guide/quorum.html", "/guide/quorum"} {
 			w := httptest.NewRecorder()
-			if pages.ServeHTTP(w, httptest.NewRequest("GET", target, nil)); w.Body.String() != want {
+			pages.ServeHTTP(w, httptest.NewRequest("GET", target, nil))
+			if w.Body.String() != want {
 				t.Errorf("%s is %q, want %q", target, w.Body, want)
 			}
 		}

@@ -58,7 +58,8 @@ func Crash(t *testing.T, home string, students int, lasts time.Duration, kill, r
 		tick := time.NewTicker(commandEvery)
 		defer tick.Stop()
 		for n := range commands {
-			if <-tick.C; n == commands/2 {
+			<-tick.C
+			if n == commands/2 {
 				close(halfway)
 			}
 			sent[n] = time.Now()

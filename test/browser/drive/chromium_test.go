@@ -26,7 +26,8 @@ func TestACrashedTabIsReported(t *testing.T) {
 	}
 	defer opened.close()
 	go func() { _ = chromedp.Do(opened.(*chromiumTab).ctx, call(page.Crash, cdp.Empty{})) }() // It is never answered.
-	if <-ctx.Done(); errors.Is(ctx.Err(), context.DeadlineExceeded) {
+	<-ctx.Done()
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		t.Error("the crash was not reported")
 	}
 }

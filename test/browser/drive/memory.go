@@ -28,7 +28,8 @@ func (p *Page) Retained() Retained {
 
 	var r Retained
 	err := tab.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) (err error) {
-		if r.Objects, err = countObjects(ctx, target); err != nil {
+		r.Objects, err = countObjects(ctx, target)
+		if err != nil {
 			return err
 		}
 		if _, err := cdp.Call(ctx, target, heapprofiler.CollectGarbage, cdp.Empty{}); err != nil {
@@ -62,7 +63,8 @@ func (p *Page) RetainedByWorker(expression string) (count, objects int) {
 	}
 
 	err := worker.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) (err error) {
-		if count, err = chromedp.Run(ctx, chromedp.Evaluate[int](expression)); err != nil {
+		count, err = chromedp.Run(ctx, chromedp.Evaluate[int](expression))
+		if err != nil {
 			return err
 		}
 		objects, err = countObjects(ctx, target)

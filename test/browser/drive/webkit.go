@@ -44,7 +44,8 @@ func (w webKit) open(s Setting, complain func(string)) (tab, error) {
 		t.window = made.Handle
 	} else {
 		t.session = &webKitSession{}
-		if err = t.session.start(w, s.Dark, complain); err == nil {
+		err = t.session.start(w, s.Dark, complain)
+		if err == nil {
 			err = t.session.call("GET", "/window", nil, &t.window)
 		}
 	}
@@ -69,7 +70,8 @@ type webKitSession struct {
 
 func (s *webKitSession) start(w webKit, dark bool, complain func(string)) (err error) {
 	s.proxy = startInjectingProxy(complain)
-	if s.home, err = os.MkdirTemp("", "etcdscope-webkit-"); err != nil {
+	s.home, err = os.MkdirTemp("", "etcdscope-webkit-")
+	if err != nil {
 		return err
 	}
 	display, err := s.run(exec.CommandContext(w.ctx, "Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0",

@@ -93,10 +93,12 @@ func (w worker) tick(actions ...wire.Action) (r wire.Reply, err error) {
 	if err != nil {
 		return r, fmt.Errorf("the engine has stopped: %w", err)
 	}
-	if data, err = base64.StdEncoding.DecodeString(line); err != nil {
+	data, err = base64.StdEncoding.DecodeString(line)
+	if err != nil {
 		return r, fmt.Errorf("the engine printed %q", line)
 	}
-	if err = wire.Decode(data, &r); err == nil && r.Fatal != "" {
+	err = wire.Decode(data, &r)
+	if err == nil && r.Fatal != "" {
 		err = errors.New(r.Fatal)
 	}
 	return r, err

@@ -29,7 +29,8 @@ const (
 func TestSize(t *testing.T) {
 	recorded := map[string]int{}
 	text, err := os.ReadFile(sizeRecord)
-	if err = errors.Join(err, json.Unmarshal(text, &recorded)); err != nil {
+	err = errors.Join(err, json.Unmarshal(text, &recorded))
+	if err != nil {
 		t.Fatal(err)
 	}
 	forEachToolchain(t, func(t *testing.T, goVersion, dir string) {
@@ -43,7 +44,8 @@ func TestSize(t *testing.T) {
 	})
 	if *rewrite {
 		text, err := json.MarshalIndent(recorded, "", "  ")
-		if err = errors.Join(err, os.WriteFile(sizeRecord, append(text, '\n'), 0o644)); err != nil {
+		err = errors.Join(err, os.WriteFile(sizeRecord, append(text, '\n'), 0o644))
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -58,7 +60,8 @@ func compressedSize(t *testing.T, file string) int {
 	var compressed bytes.Buffer
 	w := brotli.NewWriterOptions(&compressed, brotli.WriterOptions{Quality: sizeQuality, LGWin: 24})
 	_, err = w.Write(binary)
-	if err = errors.Join(err, w.Close()); err != nil {
+	err = errors.Join(err, w.Close())
+	if err != nil {
 		t.Fatal(err)
 	}
 	return compressed.Len()

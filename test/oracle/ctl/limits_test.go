@@ -26,7 +26,9 @@ func TestClientLimitsAndFailingStreams(t *testing.T) {
 		want := o.outcome(before + 1)
 		theirs.grant(r, got)
 		o.grant(r, want)
-		if got, want = theirs.alike(line, got), o.alike(line, want); got != want {
+		got = theirs.alike(line, got)
+		want = o.alike(line, want)
+		if got != want {
 			t.Errorf("%s\netcdctl: %+v\nwe:      %+v", line, got, want)
 		}
 	}

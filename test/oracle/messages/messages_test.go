@@ -56,7 +56,8 @@ func TestTableIsComplete(t *testing.T) {
 			if seen[m.format] || slices.Contains(vague, m.format) {
 				continue
 			}
-			if seen[m.format] = true; !slices.Contains(lines, m.format) {
+			seen[m.format] = true
+			if !slices.Contains(lines, m.format) {
 				missing.WriteString(m.format + "\n\t" + m.at.String() + "\n")
 			}
 		}

@@ -133,7 +133,8 @@ func rehearse(t *testing.T, test func(*operator)) {
 		})
 		simulate := func(t *testing.T, c cluster) {
 			o := newOperator(t, c)
-			if test(o); want != nil && !slices.Equal(o.seen, want) {
+			test(o)
+			if want != nil && !slices.Equal(o.seen, want) {
 				t.Errorf("the simulator ended with:\n%s\nand etcd with:\n%s", strings.Join(o.seen, "\n"),
 					strings.Join(want, "\n"))
 			}

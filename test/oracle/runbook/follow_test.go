@@ -18,7 +18,8 @@ type progress struct {
 func (o *operator) follow(r *runbook.Recipe, steps func(*progress)) {
 	o.Helper()
 	p := &progress{operator: o, recipe: r, left: r.Steps}
-	if steps(p); len(p.left) > 0 {
+	steps(p)
+	if len(p.left) > 0 {
 		o.Fatalf("the test leaves out the step: %s", p.left[0].Say)
 	}
 	o.followed = append(o.followed, r.ID)
@@ -81,7 +82,8 @@ func (p *progress) paste(name, pattern string, on ...host) (out string) {
 // byHand does what the next step says, which has no block or one that is marked as untested.
 func (p *progress) byHand(name string, do func()) {
 	p.Helper()
-	if p.next(name); name != "" && runbook.Join(name).Follows == nil {
+	p.next(name)
+	if name != "" && runbook.Join(name).Follows == nil {
 		p.Fatalf("the block %s has to be run, or say which documentation it follows", name)
 	}
 	do()

@@ -54,7 +54,8 @@ func inlineCommands(t *testing.T) []string {
 		}
 		for _, file := range files {
 			text, err := os.ReadFile(file)
-			if must(t, err); strings.HasSuffix(file, ".txt") {
+			must(t, err)
+			if strings.HasSuffix(file, ".txt") {
 				text = lessonAdvice.Find(text)
 			}
 			text = stringSeam.ReplaceAll(text, nil)

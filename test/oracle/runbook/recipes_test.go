@@ -25,7 +25,8 @@ func (o *operator) expectSmallFiles(before int) {
 	o.Helper()
 	for _, h := range hosts {
 		size := o.status(h).DBSize
-		if o.Logf("the file of %s went from %d bytes to %d", h.name(), before, size); size > before/100 {
+		o.Logf("the file of %s went from %d bytes to %d", h.name(), before, size)
+		if size > before/100 {
 			o.Errorf("the file of %s did not shrink enough", h.name())
 		}
 	}

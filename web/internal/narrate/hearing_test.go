@@ -54,7 +54,8 @@ func (h *hearing) audit(c trial) {
 		onScreen: map[string]int{}}
 	s.play.TellStory()
 	var err error
-	if s.auditor, err = audit.New(c.cfg, c.tape); err != nil {
+	s.auditor, err = audit.New(c.cfg, c.tape)
+	if err != nil {
 		h.t.Fatal(err)
 	}
 	if err := s.play.Begin(c.cfg, c.tape); err != nil {

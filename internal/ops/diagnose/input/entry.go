@@ -74,7 +74,8 @@ func (e *Entry) parse(s string) bool {
 		return false
 	}
 	e.Client = e.Message == "retrying of unary invoker failed" || strings.HasSuffix(e.Field("logger"), "client")
-	if e.Server = !e.Client; e.Message == "trace" || strings.HasPrefix(e.Message, "trace[") {
+	e.Server = !e.Client
+	if e.Message == "trace" || strings.HasPrefix(e.Message, "trace[") {
 		e.asTrace()
 	}
 	return true
@@ -113,7 +114,8 @@ func (e *Entry) parseJSON(s string) bool {
 
 func (e *Entry) parseText(s string) bool {
 	at, rest, ok := dated(strings.TrimPrefix(s, "raft"))
-	if rest = strings.TrimLeft(rest, " \t"); ok {
+	rest = strings.TrimLeft(rest, " \t")
+	if ok {
 		e.At = at
 	}
 	if !isLeveled(rest) || !ok && rest[1] != ' ' {
@@ -142,7 +144,8 @@ func (e *Entry) parseText(s string) bool {
 		e.fields, _ = scan(e.fields, rest[i:])
 		rest = rest[:i]
 	}
-	if e.Message = strings.TrimSpace(rest); len(e.fields) == 0 {
+	e.Message = strings.TrimSpace(rest)
+	if len(e.fields) == 0 {
 		e.translate()
 	}
 	return true
@@ -150,7 +153,8 @@ func (e *Entry) parseText(s string) bool {
 
 // isLeveled reports whether s starts with a log level.
 func isLeveled(s string) bool {
-	if s = strings.TrimLeft(s, " \t"); len(s) > 4 && s[1:4] == " | " {
+	s = strings.TrimLeft(s, " \t")
+	if len(s) > 4 && s[1:4] == " | " {
 		return strings.IndexByte("CEWNID", s[0]) >= 0
 	}
 	end := strings.IndexAny(s, ": \t")
@@ -167,12 +171,14 @@ var packages = []string{"etcdserver", "etcdmain", "embed", "rafthttp", "wal", "m
 // plain reads free text: a client's error, a panic, or a message of etcd without its time and level.
 func (e *Entry) plain(s string) {
 	e.Message = s
-	if e.Level = foreignLevel(s); hasPrefix(s, "panic: ", "fatal error: ", "unexpected fault address ") {
+	e.Level = foreignLevel(s)
+	if hasPrefix(s, "panic: ", "fatal error: ", "unexpected fault address ") {
 		e.Level = "panic"
 	}
 	e.Foreign = isKlog(s) || strings.HasPrefix(s, `time="`)
 	if pkg, rest, ok := strings.Cut(strings.Trim(s, `"`), ": "); ok && slices.Contains(packages, pkg) {
-		if e.Message = rest; !e.translate() {
+		e.Message = rest
+		if !e.translate() {
 			e.Message = s
 		} else {
 			e.Server = true

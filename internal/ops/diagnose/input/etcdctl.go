@@ -68,7 +68,8 @@ func (r *Reader) etcdctlText(l Line, s string) bool {
 		}
 		return r.addHealth(Health{Line: l, Endpoint: endpoint, Healthy: problem == "", Error: strings.TrimSpace(problem)})
 	case isCommand(s):
-		if r.command = l.Quote().Text; len(r.Commands) < recordMax {
+		r.command = l.Quote().Text
+		if len(r.Commands) < recordMax {
 			r.Commands = append(r.Commands, r.command)
 		}
 		return true

@@ -39,7 +39,8 @@ type Line struct {
 
 // Quote returns a copy of a line that is short enough to keep and to show.
 func (l Line) Quote() Line {
-	if l.Text = strings.TrimSpace(l.Text); len(l.Text) > quoteMax {
+	l.Text = strings.TrimSpace(l.Text)
+	if len(l.Text) > quoteMax {
 		const tail = 200 // The error is usually the last field.
 		l.Text = strings.ToValidUTF8(l.Text[:quoteMax-tail]+" … "+l.Text[len(l.Text)-tail:], "")
 	}
@@ -110,7 +111,8 @@ func (p *pending) add(l Line) {
 	if strings.TrimSpace(l.Text) == "" {
 		return
 	}
-	if p.count++; len(p.first) < examples {
+	p.count++
+	if len(p.first) < examples {
 		p.first = append(p.first, l.Quote())
 	}
 }
@@ -148,7 +150,8 @@ func (r *Reader) line(l Line) {
 	switch {
 	case r.depth > 0 || content == "{":
 		r.value.add(l)
-		if r.depth += nesting(content); r.depth <= 0 {
+		r.depth += nesting(content)
+		if r.depth <= 0 {
 			r.endValue()
 		}
 	case content == "":
@@ -161,7 +164,8 @@ func (r *Reader) line(l Line) {
 			r.endBlock()
 			return
 		}
-		if r.block.add(l); r.block.text.Len() > blockMax {
+		r.block.add(l)
+		if r.block.text.Len() > blockMax {
 			r.endBlock()
 		}
 	}

@@ -158,7 +158,8 @@ func TestStatusOfEachVersionAndFormat(t *testing.T) {
 		if len(r.Statuses) != 1 || r.Counts.Etcdctl != r.Counts.Total() {
 			t.Fatalf("%s\ngot %+v, %+v", content, r.Statuses, r.Counts)
 		}
-		if want.Line = r.Statuses[0].Line; r.Statuses[0] != want {
+		want.Line = r.Statuses[0].Line
+		if r.Statuses[0] != want {
 			t.Errorf("%s\ngot %+v", content, r.Statuses[0])
 		}
 	}

@@ -17,7 +17,8 @@ func (r *Reader) rejoin(l Line) {
 		r.line(l)
 		return
 	}
-	if r.pieces = append(r.pieces, l); !strings.HasSuffix(strings.TrimSpace(l.Text), "}") {
+	r.pieces = append(r.pieces, l)
+	if !strings.HasSuffix(strings.TrimSpace(l.Text), "}") {
 		return
 	}
 	whole := r.pieces[0]
@@ -90,15 +91,18 @@ func (r *Reader) extend(l Line, content string) bool {
 // endSpan reads a multi-line error as one line.
 func (r *Reader) endSpan() {
 	s := r.span
-	if r.span = (spanning{}); s.count == 0 {
+	r.span = spanning{}
+	if s.count == 0 {
 		return
 	}
 	e := &Entry{Line: s.first, At: r.entry.At, Origin: r.entry.Origin}
-	if e.plain(s.text); r.OnEntry(e) {
+	e.plain(s.text)
+	if r.OnEntry(e) {
 		r.Counts.Messages += s.count
 		return
 	}
-	if r.Counts.Unknown += s.count; len(r.Unknown) < examples {
+	r.Counts.Unknown += s.count
+	if len(r.Unknown) < examples {
 		r.Unknown = append(r.Unknown, s.first.Quote())
 	}
 }

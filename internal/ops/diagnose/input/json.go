@@ -124,7 +124,8 @@ func unquote(value string) string {
 	if !quoted {
 		return value
 	}
-	if s = strings.TrimSuffix(s, `"`); strings.IndexByte(s, '\\') < 0 {
+	s = strings.TrimSuffix(s, `"`)
+	if strings.IndexByte(s, '\\') < 0 {
 		return s
 	}
 	out := make([]byte, 0, len(s))
@@ -133,7 +134,8 @@ func unquote(value string) string {
 			out = append(out, s[i])
 			continue
 		}
-		switch i++; s[i] {
+		i++
+		switch s[i] {
 		case 'n', 'r', 'b', 'f':
 			out = append(out, ' ')
 		case 't':

@@ -18,7 +18,8 @@ type limited struct {
 
 func (l *limited) Read(p []byte) (int, error) {
 	n, err := l.file.Read(p)
-	if *l.total += int64(n); *l.total > BytesMax {
+	*l.total += int64(n)
+	if *l.total > BytesMax {
 		return 0, ErrTooLarge
 	}
 	return n, err

@@ -109,7 +109,8 @@ func (r *Reader) sample(l Line, family, part, labels string, value float64) {
 	if h == nil || len(h.Totals) == 2 || len(h.Buckets) == bucketsMax ||
 		part == "_bucket" && (h.Totals != nil || slices.ContainsFunc(h.Buckets,
 			func(b Bucket) bool { return b.Bound == bound })) {
-		if h = (&Histogram{Name: family, Peer: peer}); r.open == nil {
+		h = (&Histogram{Name: family, Peer: peer})
+		if r.open == nil {
 			r.open = map[string]*Histogram{}
 		}
 		r.open[key], r.Histograms = h, append(r.Histograms, h)

@@ -60,7 +60,8 @@ var spellings = [...][2]string{
 func (e *Entry) translate() bool {
 	for i := range spellings {
 		if fields, ok := fill(e.fields, spellings[i][0], e.Message); ok {
-			if e.fields = fields; spellings[i][1] != "" {
+			e.fields = fields
+			if spellings[i][1] != "" {
 				e.Message = spellings[i][1]
 			}
 			return true
@@ -82,7 +83,8 @@ func fill(fields object, pattern, s string) (_ object, ok bool) {
 		if name == "local-member-id" && !isID(s[:max(0, strings.IndexByte(s, ' '))]) {
 			return nil, false
 		}
-		switch literal, pattern, more = strings.Cut(pattern, "{"); {
+		literal, pattern, more = strings.Cut(pattern, "{")
+		switch {
 		case more:
 			value, s, ok = strings.Cut(s, literal)
 		default:

@@ -53,7 +53,8 @@ func unwrapText(e *Entry, s string) (content string, more bool) {
 	if rest := withoutStamp(s); rest != s && rest != "" {
 		return rest, false
 	}
-	if content, more = unwrapDated(e, s); content != s {
+	content, more = unwrapDated(e, s)
+	if content != s {
 		return content, more
 	}
 	return unwrapLoosely(e, s), false

@@ -30,7 +30,8 @@ func compile(format string, meaning *Meaning) pattern {
 		if !found {
 			return p
 		}
-		if format = strings.TrimLeft(after, "+#.0123456789"); format == "" || format[0] == ' ' || format[0] == '%' {
+		format = strings.TrimLeft(after, "+#.0123456789")
+		if format == "" || format[0] == ' ' || format[0] == '%' {
 			*text += "%"
 			format = strings.TrimPrefix(format, "%")
 			continue

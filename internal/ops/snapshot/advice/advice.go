@@ -138,7 +138,8 @@ func (r *Report) step(t msg.Text) { r.Steps = append(r.Steps, t) }
 
 func (r *Report) findDamage() {
 	r.ID, r.Finding = "damaged", msg.New("This file is damaged. Don't rely on it as a backup.")
-	if r.Recipe = &runbook.Backup; r.db.Checksum == snapshot.Matches && r.db.Incomplete {
+	r.Recipe = &runbook.Backup
+	if r.db.Checksum == snapshot.Matches && r.db.Incomplete {
 		r.step(msg.New("The checksum matches, so the damage was already in the member that made this snapshot. Take one " +
 			"from another member and check it, then replace the damaged member."))
 		return

@@ -277,10 +277,12 @@ func countSecrets(db *snapshot.DB) (s secrets) {
 			(short != k.Name || !strings.Contains(short, "/secrets/")) {
 			continue
 		}
-		if s.plainHistory = s.plainHistory || k.HasPlaintext; k.Deleted {
+		s.plainHistory = s.plainHistory || k.HasPlaintext
+		if k.Deleted {
 			continue
 		}
-		if s.live++; !k.Encrypted {
+		s.live++
+		if !k.Encrypted {
 			s.plain++
 		}
 		if strings.Contains(k.Name, "/"+helmPrefix) {

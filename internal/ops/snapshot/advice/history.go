@@ -118,7 +118,8 @@ func duration(writes []object.Object) int64 {
 func usualManager(writes []object.Object) string {
 	counts := map[string]int{}
 	for _, o := range writes {
-		if counts[o.Manager]++; 3*counts[o.Manager] > 2*len(writes) {
+		counts[o.Manager]++
+		if 3*counts[o.Manager] > 2*len(writes) {
 			return o.Manager
 		}
 	}

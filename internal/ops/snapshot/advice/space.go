@@ -128,7 +128,8 @@ func (r *Report) findCurrentData() {
 	if resource, prefix := r.db.Resource(name); r.db.Kubernetes && prefix == name {
 		name = cmp.Or(map[string]string{"minions": "nodes", "services/specs": "services"}[resource], path.Base(resource))
 	}
-	if r.ID = "current-data"; 5*top.Current < all.Current {
+	r.ID = "current-data"
+	if 5*top.Current < all.Current {
 		r.Finding = msg.New("This database is mostly current data, and no one part stands out.")
 	} else {
 		r.Finding = msg.New("This database is mostly current data, and %s of that is in `%s`.",

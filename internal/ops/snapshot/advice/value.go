@@ -45,7 +45,8 @@ func Show(r snapshot.Record, reveal bool) Value {
 	for _, p := range o.Metadata {
 		field(p.Name, p.Value)
 	}
-	if field("manager", o.Manager); o.ManagedAt > 0 {
+	field("manager", o.Manager)
+	if o.ManagedAt > 0 {
 		field("written", time.Unix(o.ManagedAt, 0).UTC().Format(time.RFC3339))
 	}
 	for _, p := range o.Labels {

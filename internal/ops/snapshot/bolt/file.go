@@ -101,7 +101,8 @@ func Open(source io.ReaderAt, size int64) (*File, error) {
 	case secondValid && (!firstValid || second.transaction > m.transaction):
 		m = second
 	case !firstValid: // The page size is enough for Salvage.
-		if m = (meta{pageSize: guessPageSize(source, size), freelist: noFreelist}); m.pageSize == 0 {
+		m = meta{pageSize: guessPageSize(source, size), freelist: noFreelist}
+		if m.pageSize == 0 {
 			return nil, ErrNoHeader
 		}
 		m.pages = uint64(size / m.pageSize)
@@ -110,7 +111,8 @@ func Open(source io.ReaderAt, size int64) (*File, error) {
 	f.PageSize, f.Pages, f.Transaction, f.freelist = m.pageSize, int64(m.pages), m.transaction, m.freelist
 	f.Root, f.Uses = Bucket{root: m.root}, make([]Use, min(f.Pages, size/m.pageSize))
 	for i, valid := range []bool{firstValid, secondValid}[:min(2, len(f.Uses))] {
-		if f.Uses[i] = Used; !valid {
+		f.Uses[i] = Used
+		if !valid {
 			f.Uses[i] = Damaged
 		}
 		if !valid && (firstValid || secondValid) {
@@ -141,7 +143,8 @@ func (f *File) Report(problem msg.Text) {
 	if len(f.Problems) > 0 && len(f.Problems) < listed && f.Problems[len(f.Problems)-1].String() == problem.String() {
 		return
 	}
-	if f.ProblemCount++; len(f.Problems) < listed {
+	f.ProblemCount++
+	if len(f.Problems) < listed {
 		f.Problems = append(f.Problems, problem)
 	}
 }

@@ -130,7 +130,8 @@ func (f *File) claim(id uint64, ahead func() int64) (Node, error) {
 		return Node{}, err
 	}
 	n := Node{header: headerOf(data), data: data, Offset: first * f.PageSize}
-	switch f.Uses[id] = Damaged; {
+	f.Uses[id] = Damaged
+	switch {
 	case n.header == header{span: 1}:
 		f.Report(msg.New("Page %d has been overwritten with zeros.", id))
 		return Node{}, nil

@@ -73,7 +73,8 @@ func (f *File) Walk(b Bucket, visit func(*Node) error) (connected bool, err erro
 		var branches []*branch
 		lost := 0
 		for i, p := range level {
-			if n, err = f.claim(uint64(p.page), func() int64 { return f.reach(level[i:]) }); err != nil {
+			n, err = f.claim(uint64(p.page), func() int64 { return f.reach(level[i:]) })
+			if err != nil {
 				return false, err
 			}
 			low, high := p.bounds()
@@ -152,7 +153,8 @@ func (f *File) Salvage(visit func(*Node) error) error {
 			continue
 		}
 		n := Node{header: candidate, Offset: first * f.PageSize}
-		if n.data, err = f.pages(first, n.span, ahead); err == nil && n.used() > 0 && n.isSorted(nil, nil) {
+		n.data, err = f.pages(first, n.span, ahead)
+		if err == nil && n.used() > 0 && n.isSorted(nil, nil) {
 			err = visit(&n)
 		}
 		if err != nil {

@@ -109,7 +109,8 @@ func unpacked(head []byte) []byte {
 	case len(head) < zipHeader:
 		return head
 	case t == Gzip:
-		if packed = head[gzipHeader:]; head[3]&hasExtra != 0 {
+		packed = head[gzipHeader:]
+		if head[3]&hasExtra != 0 {
 			packed = packed[min(2+number(gzipHeader), len(packed)):]
 		}
 		for _, field := range []byte{hasName, hasComment} {
@@ -118,7 +119,8 @@ func unpacked(head []byte) []byte {
 			}
 		}
 	case t == Zip:
-		if packed = head[min(zipHeader+number(26)+number(28), len(head)):]; number(8) == 0 { // It is stored as it is.
+		packed = head[min(zipHeader+number(26)+number(28), len(head)):]
+		if number(8) == 0 { // It is stored as it is.
 			return unpacked(packed) // After a directory, that is the next entry.
 		}
 	default:

@@ -84,7 +84,8 @@ func Decode(key string, value []byte) Object {
 }
 
 func (o *Object) readText(value []byte) {
-	if o.Format = Text; !bytes.ContainsAny(value, "{[") || !json.Valid(value) {
+	o.Format = Text
+	if !bytes.ContainsAny(value, "{[") || !json.Valid(value) {
 		return
 	}
 	var parsed struct {
@@ -94,7 +95,8 @@ func (o *Object) readText(value []byte) {
 		}
 	}
 	_ = json.Unmarshal(value, &parsed) // Other programs' JSON has other fields.
-	if o.Format = JSON; parsed.APIVersion != "" {
+	o.Format = JSON
+	if parsed.APIVersion != "" {
 		o.APIVersion, o.Kind = parsed.APIVersion, parsed.Kind
 	}
 	for _, m := range parsed.Metadata.ManagedFields {

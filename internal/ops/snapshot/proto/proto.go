@@ -18,7 +18,8 @@ func Each(message []byte, visit func(Field)) bool {
 			return false
 		}
 		f := Field{Number: int(number)}
-		switch message = message[n:]; kind {
+		message = message[n:]
+		switch kind {
 		case protowire.VarintType:
 			var v uint64
 			v, n = protowire.ConsumeVarint(message)

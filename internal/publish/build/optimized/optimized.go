@@ -66,7 +66,8 @@ func BuildWith(ctx context.Context, toolchain build.Toolchain, out string) (err 
 		return err
 	}
 	entry := filepath.Join(cache, key)
-	if err = os.Chtimes(entry, time.Now(), time.Now()); errors.Is(err, fs.ErrNotExist) {
+	err = os.Chtimes(entry, time.Now(), time.Now())
+	if errors.Is(err, fs.ErrNotExist) {
 		err = addEntry(ctx, toolchain, entry)
 	}
 	if err != nil {

@@ -27,7 +27,8 @@ func main() {
 	single := flag.String("single", "", "write everything into this `FILE`")
 	cloudflare := flag.Bool("cloudflare", false, "fail if the site exceeds one of Cloudflare's limits")
 	home := flag.String("url", "", "the site's public `URL`")
-	if flag.Parse(); flag.NArg() != 1 {
+	flag.Parse()
+	if flag.NArg() != 1 {
 		log.Fatal("usage: mksite [-single FILE] [-cloudflare] [-url URL] DIR")
 	}
 	if *home != "" {

@@ -90,7 +90,10 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 		if (c.Size.H+foot)*scale <= size.H+0.5 || scale == leastScale {
 			c = centered(c, view)
 			c.Scale, c.Size.H = scale, max(c.Size.H+foot, size.H/scale)
-			if c.Scroll, c.Controls, c.More = nil, nil, nil; !room.Figure.Draggable {
+			c.Scroll = nil
+			c.Controls = nil
+			c.More = nil
+			if !room.Figure.Draggable {
 				c.Handle = nil
 			}
 			return c

@@ -85,7 +85,8 @@ func (c *Canvas) Invitation(box scene.Rect, title, explanation string, example a
 	height := float64(len(head.Wrap(title, width)))*head.LineHeight() +
 		float64(len(body.Wrap(explanation, width)))*body.LineHeight() + 72
 	c.Begin("invitation")
-	if c.Text = title + ". " + explanation; c.Figure != nil {
+	c.Text = title + ". " + explanation
+	if c.Figure != nil {
 		c.Reach(c.Paragraph(middle, box.Y+24, width, explanation, body) + 24)
 		return
 	}
@@ -110,7 +111,8 @@ func (c *Canvas) Count(x, y float64, have, need, of int) float64 {
 			p = Paint{Fill: Good, Stroke: Good}
 		}
 		c.Circle(x+6, y, 6, p)
-		if x += step; i+1 == need && need < of {
+		x += step
+		if i+1 == need && need < of {
 			c.Line(x-1, y-10, x-1, y+10, Paint{Stroke: Ink})
 			x += 4
 		}

@@ -90,7 +90,8 @@ func Mentioned(card *wire.LessonCard) (words []string) {
 func Index(text, word string) int {
 	for from := 0; ; from++ {
 		i := strings.Index(text[from:], word)
-		if from += i; i < 0 {
+		from += i
+		if i < 0 {
 			return -1
 		}
 		before, _ := utf8.DecodeLastRuneInString(text[:from])
@@ -118,7 +119,8 @@ func mention(c *picture.Canvas, words []string) {
 				if rank < 0 {
 					continue
 				}
-				if rank *= 2; c.Shapes[i].ID == word || !IsMachine(word) && !strings.Contains(c.Shapes[i].Class, "dimmed") {
+				rank *= 2
+				if c.Shapes[i].ID == word || !IsMachine(word) && !strings.Contains(c.Shapes[i].Class, "dimmed") {
 					rank++
 				}
 				if rank > best {

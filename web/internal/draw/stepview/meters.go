@@ -44,7 +44,8 @@ func drawMeters(c *picture.Canvas, meters []wire.Meter, box scene.Rect) {
 		c.Box(tile, 10, picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1})
 		value, style, before, old := cmp.Or(m.Value, "–"), picture.Title.Sized(20), "", picture.Note.Sized(14)
 		if m.Before != "" && m.Before != m.Value {
-			if style = style.In(picture.DataInk); old.Width(m.Before+" → ")+style.Width(value) < tile.W-8 {
+			style = style.In(picture.DataInk)
+			if old.Width(m.Before+" → ")+style.Width(value) < tile.W-8 {
 				before = m.Before + " → "
 			}
 		}

@@ -113,7 +113,9 @@ func offer(c *picture.Canvas, d *wire.Directed) {
 			for _, o := range offers {
 				menu.Items = append(menu.Items, action.Control{Label: o.Shown, Action: action.Send{Kind: wire.Do, Text: o.Command}})
 			}
-			if class, spot.Action = "offer", menu; len(offers) > 1 {
+			class = "offer"
+			spot.Action = menu
+			if len(offers) > 1 {
 				spot.Label = tr.T("Commands: %s", cmp.Or(machineIn(shape.ID), shape.ID))
 			}
 		}

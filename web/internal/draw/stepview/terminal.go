@@ -42,7 +42,8 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 		return t
 	}
 	if offers := offered(d, wire.Terminal); offers != nil {
-		if t.prompt = "▸ " + cmp.Or(offers[0].Shown, tr.T("Let time pass")); f.Lesson.Step == wire.Vary {
+		t.prompt = "▸ " + cmp.Or(offers[0].Shown, tr.T("Let time pass"))
+		if f.Lesson.Step == wire.Vary {
 			t.prompt = tr.T("Choose a command…")
 		}
 	}
@@ -162,7 +163,8 @@ func (t *terminal) height() float64 {
 }
 
 func (t *terminal) draw(c *picture.Canvas, box scene.Rect) {
-	if box.H = t.cardHeight(); t.lines != nil {
+	box.H = t.cardHeight()
+	if t.lines != nil {
 		c.Begin("commands")
 		c.Box(box, 10, picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1})
 		for i, line := range t.lines {

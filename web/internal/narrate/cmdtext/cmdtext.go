@@ -20,7 +20,8 @@ func Describe(written string) wire.Transcript {
 	t.Client = cmp.Or(client, "c1")
 	bare := strings.TrimPrefix(line, "etcdctl ")
 	first, _, _ := strings.Cut(bare, " | ")
-	if t.Shown = inWords(bare, t.Client); t.Shown != "" {
+	t.Shown = inWords(bare, t.Client)
+	if t.Shown != "" {
 		t.Event = true
 		return t
 	}
@@ -30,7 +31,8 @@ func Describe(written string) wire.Transcript {
 	case script.SnapshotRestore:
 		line = "etcdutl " + bare + " …"
 	}
-	if t.Shown = line; !strings.Contains(line, " | ") {
+	t.Shown = line
+	if !strings.Contains(line, " | ") {
 		if rest, size := without(line, "--size"); size != "" {
 			t.Shown = rest + " ‹" + tr.T("%s of data", mebibytes(size)) + "›"
 		}

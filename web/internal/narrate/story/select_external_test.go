@@ -73,7 +73,8 @@ func TestAnAPIServersUpkeepLeavesTheStoryAlone(t *testing.T) {
 
 	// Someone types etcdctl on another machine, two seconds later.
 	p.machine, p.pause = "c2", 2*sim.Second
-	if got = send("Range", key("/menu")); !strings.Contains(got[len(got)-1], "c2 reads /menu") {
+	got = send("Range", key("/menu"))
+	if !strings.Contains(got[len(got)-1], "c2 reads /menu") {
 		t.Errorf("a read soon after another one ends with %q", got[len(got)-1])
 	}
 }

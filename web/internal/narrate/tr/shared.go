@@ -16,7 +16,8 @@ var languages = struct {
 func Shared(po string) (c *Catalog, err error) {
 	languages.L.Lock()
 	defer languages.L.Unlock()
-	if c = languages.parsed[po]; c == nil {
+	c = languages.parsed[po]
+	if c == nil {
 		c, err = Parse(po)
 		languages.parsed[po] = c
 	}
@@ -31,14 +32,16 @@ func Hold(c *Catalog) (done func()) {
 	for l.speakers > 0 && Current() != c {
 		l.Wait()
 	}
-	if l.speakers++; l.speakers == 1 {
+	l.speakers++
+	if l.speakers == 1 {
 		l.before = Current()
 		Use(c)
 	}
 	return func() {
 		l.L.Lock()
 		defer l.L.Unlock()
-		if l.speakers--; l.speakers == 0 {
+		l.speakers--
+		if l.speakers == 0 {
 			Use(l.before)
 			l.Broadcast()
 		}

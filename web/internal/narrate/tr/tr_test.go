@@ -56,7 +56,8 @@ func TestTranslation(t *testing.T) {
 			t.Errorf("got %q, want %q", c[0], c[1])
 		}
 	}
-	if tr.Use(nil); tr.T("Failed: %v", msg.Errorf("leader")) != "Failed: leader" {
+	tr.Use(nil)
+	if tr.T("Failed: %v", msg.Errorf("leader")) != "Failed: leader" {
 		t.Error("the nil catalog is not English")
 	}
 }

@@ -64,7 +64,8 @@ func (p *Player) work(budget time.Duration) {
 		}
 	}
 	if p.Job == j {
-		if p.Job = nil; j.Then != nil {
+		p.Job = nil
+		if j.Then != nil {
 			j.Then()
 		}
 	}

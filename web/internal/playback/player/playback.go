@@ -45,7 +45,8 @@ type playback struct {
 func (p *Player) Moving() bool { return p.Playing || p.replay != nil || p.glide != nil }
 
 func (p *Player) setSpeed(speed int64) {
-	if p.Speed = speed; speed > 0 {
+	p.Speed = speed
+	if speed > 0 {
 		p.Speed = min(max(speed, RealTime/10_000), Fastest)
 	}
 	p.asked, p.had, p.carry = 0, 0, 0
@@ -74,7 +75,8 @@ func (p *Player) Pass(elapsed time.Duration) {
 	case p.glide != nil:
 		p.continueGlide(elapsed)
 	case p.replay != nil:
-		if p.follow(); p.replay.Pass(&p.pace, p.Run, elapsed, p.within(PlayBudget)) {
+		p.follow()
+		if p.replay.Pass(&p.pace, p.Run, elapsed, p.within(PlayBudget)) {
 			p.Skip()
 		}
 	case !p.Playing:
@@ -120,7 +122,8 @@ func (p *Player) skipAhead() {
 func (p *Player) PlayAt(speed int64, elapsed time.Duration, limit sim.Time) (asked, had sim.Time) {
 	from, due := p.Run.World().Now(), min(elapsed, Longest).Microseconds()*speed+p.carry
 	to := min(from+sim.Time(due/RealTime), limit)
-	if p.playTo(to); p.Run.World().Now() == to {
+	p.playTo(to)
+	if p.Run.World().Now() == to {
 		p.carry = due % RealTime
 	}
 	return to - from, p.Run.World().Now() - from
@@ -147,7 +150,8 @@ func (w watched) Advance(to sim.Time, turns int) bool {
 
 // follow lets the pace read what has happened, or start again where the run has been taken.
 func (p *Player) follow() {
-	if p.pace.Clock.Stretch = p.stretch(); p.moved {
+	p.pace.Clock.Stretch = p.stretch()
+	if p.moved {
 		p.moved = false
 		p.pace.Begin(p.Run.World())
 	} else {
@@ -168,7 +172,8 @@ func (p *Player) Pace() (v view.Pace) {
 	default:
 		v.Rate = p.speed()
 	}
-	if v.Rate = cmp.Or(p.Led, v.Rate); !p.Moving() {
+	v.Rate = cmp.Or(p.Led, v.Rate)
+	if !p.Moving() {
 		v.Rate = 0
 	}
 	return v

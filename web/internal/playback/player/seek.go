@@ -48,7 +48,8 @@ func (p *Player) Rewind(there bool, then func()) {
 }
 
 func (p *Player) step(forward bool) {
-	if p.Playing = false; forward {
+	p.Playing = false
+	if forward {
 		if !p.Run.Step() {
 			p.Note(tr.T("No more events are scheduled."))
 		}

@@ -73,21 +73,24 @@ func (p *Player) Forget() { p.steps, p.Job, p.Options, p.models = steps{}, nil, 
 
 // Replay plays the last step from its beginning.
 func (p *Player) Replay() {
-	if p.scrub(0); p.scrubbed {
+	p.scrub(0)
+	if p.scrubbed {
 		p.scrubbed, p.replay = false, &pace.Replay{From: p.Run.World().Now(), Most: p.replayTime()}
 	}
 }
 
 // ReplayBriefly is Replay for a viewer who is waiting to make the next move.
 func (p *Player) ReplayBriefly() {
-	if p.Replay(); p.replay != nil {
+	p.Replay()
+	if p.replay != nil {
 		p.replay.Most = pace.BriskReplay
 	}
 }
 
 // ReplayPatiently is Replay for a viewer who wants to follow each message.
 func (p *Player) ReplayPatiently() {
-	if p.Replay(); p.replay != nil {
+	p.Replay()
+	if p.replay != nil {
 		p.replay.Most, p.replay.Patient = pace.LongReplay, true
 		if p.View.Blank != nil {
 			p.replay.Blank = &p.View.Blank

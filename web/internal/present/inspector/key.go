@@ -34,7 +34,8 @@ type openKey struct {
 // open shows a key's last value, which for a deleted key is the one before its tombstone.
 func (s *Session) open(k *snapshot.Key) Effect {
 	versions := s.db.Versions(k)
-	if s.key = (&openKey{Key: k, versions: versions, chosen: len(versions) - 1}); k.Deleted {
+	s.key = (&openKey{Key: k, versions: versions, chosen: len(versions) - 1})
+	if k.Deleted {
 		s.key.chosen = max(s.key.chosen-1, 0)
 	}
 	return Effect{Focus: panelTitle}

@@ -23,7 +23,10 @@ type results struct {
 }
 
 func (s *Session) search(query string) {
-	if s.key, s.results, s.recipe = nil, nil, false; strings.TrimSpace(query) != "" {
+	s.key = nil
+	s.results = nil
+	s.recipe = false
+	if strings.TrimSpace(query) != "" {
 		keys, count := s.db.Search(query, mostResults)
 		s.results = &results{object.EscapeText(query), keys, count}
 	}

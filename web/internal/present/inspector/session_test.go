@@ -70,10 +70,12 @@ func TestSecretIsShownOnRequest(t *testing.T) {
 	s.Width = 1376
 	found, _ := s.db.Search("secrets", 1)
 	for range 2 { // Opening it again hides it again.
-		if s.open(found[0]); strings.Contains(page(s), "hunter2") {
+		s.open(found[0])
+		if strings.Contains(page(s), "hunter2") {
 			t.Error("the Secret is on the page before it was asked for")
 		}
-		if s.Do("reveal"); !strings.Contains(page(s), "hunter2") {
+		s.Do("reveal")
+		if !strings.Contains(page(s), "hunter2") {
 			t.Error("the Secret is not shown")
 		}
 	}
@@ -87,7 +89,8 @@ func TestKeyOfDamagedFile(t *testing.T) {
 	for _, size := range []int{len(whole), len(whole) / 2} {
 		s := New("backup.db", snapshottest.Read(t, whole[:size]))
 		s.Width = 1376
-		if s.Do("key 0"); strings.Contains(h.HTML(s.Panel()), "may be wrong") != (size < len(whole)) {
+		s.Do("key 0")
+		if strings.Contains(h.HTML(s.Panel()), "may be wrong") != (size < len(whole)) {
 			t.Errorf("%d of %d bytes: only a damaged file's values should have a warning", size, len(whole))
 		}
 	}
@@ -100,7 +103,8 @@ func TestChecksumArrivesLater(t *testing.T) {
 	s.Width = 1376
 	for _, c := range [][2]string{{"verified 40", "checksum: 40%"}, {"verified -1", "is not verified"},
 		{"checksum mismatch", "This file is damaged"}} {
-		if s.Do(c[0]); !strings.Contains(page(s), c[1]) || strings.Contains(page(s), "intact") {
+		s.Do(c[0])
+		if !strings.Contains(page(s), c[1]) || strings.Contains(page(s), "intact") {
 			t.Errorf("after %q, the page should say %q, and not that the file is intact", c[0], c[1])
 		}
 	}

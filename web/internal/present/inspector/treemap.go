@@ -88,7 +88,8 @@ func (l *level) layOut(size scene.Size) {
 func (s *Session) nameWithin(prefix, name string) string {
 	added := name[len(prefix):]
 	if prefix == "" && s.db.Kubernetes {
-		if added = s.db.Short(name); added == "minions/" {
+		added = s.db.Short(name)
+		if added == "minions/" {
 			return "nodes (minions)"
 		} else if added == "services/specs/" {
 			return "services"
@@ -102,7 +103,8 @@ func (s *Session) treemap() any {
 	if s.Width >= twoColumns {
 		size.W *= leftShare
 	}
-	if l.layOut(size); l.tiles == nil {
+	l.layOut(size)
+	if l.tiles == nil {
 		return nil
 	}
 	tiles := h.El("div", h.Key(fmt.Sprint(len(s.levels))), style("--from:translate(%.1f%%,%.1f%%) scale(%.3f,%.3f)",

@@ -74,13 +74,16 @@ func (l *Lesson) try(moves []string, revealed bool) {
 	}
 	_ = p.Act(wire.Action{Kind: wire.Live})
 	l.perform(scene, func() {
-		if t.Attempt = c.Judge(t.Attempt, p.Run); len(moves) > 1 {
+		t.Attempt = c.Judge(t.Attempt, p.Run)
+		if len(moves) > 1 {
 			l.try(moves[1:], revealed)
 		} else if position < 0 {
 			p.ReplayBriefly()
 		}
 	})
-	if t.Tried, t.Revealed = t.Tried+1, t.Revealed || revealed; position >= 0 {
+	t.Tried = t.Tried + 1
+	t.Revealed = t.Revealed || revealed
+	if position >= 0 {
 		t.Position = position
 	}
 }

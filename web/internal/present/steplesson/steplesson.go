@@ -68,7 +68,9 @@ func (l *Lesson) turnTo(page int, show func()) {
 	if t.File().Challenge != nil {
 		last++
 	}
-	if t.Page, t.Hints = min(max(page, 0), last), 0; t.Waits() {
+	t.Page = min(max(page, 0), last)
+	t.Hints = 0
+	if t.Waits() {
 		t.Page = 0
 	}
 	t.Unanswered = t.Unanswered && t.Page > 0
@@ -91,12 +93,16 @@ func (l *Lesson) step(show func()) {
 	var scene *lesson.Scene
 	if f := t.File(); t.Played < len(f.Steps) {
 		scene = &f.Steps[t.Played]
-	} else if scene = &f.Challenge.Setup; f.Challenge.Slider != nil {
-		t.Position = f.Challenge.Slider.Initial
+	} else {
+		scene = &f.Challenge.Setup
+		if f.Challenge.Slider != nil {
+			t.Position = f.Challenge.Slider.Initial
+		}
 	}
 	l.perform(scene, func() {
 		t.Lessons = len(t.Earlier) + len(t.Performance.Given)
-		if t.Played++; replayed {
+		t.Played++
+		if replayed {
 			show()
 		} else {
 			l.turnTo(t.Page, nil)

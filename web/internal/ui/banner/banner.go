@@ -68,7 +68,8 @@ func (l *List) Follow(p *wire.Playback) (changed bool) {
 			continue
 		}
 		l.states[kind], changed = words, true
-		if l.Remove(kind); words != "" {
+		l.Remove(kind)
+		if words != "" {
 			l.Add(kind, words)
 		}
 	}

@@ -54,7 +54,8 @@ func TestClassLosesNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		reply, err := s.do(c)
-		if err = errors.Join(err, replies.Encode(reply)); err != nil {
+		err = errors.Join(err, replies.Encode(reply))
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -118,7 +119,8 @@ func (s *server) do(c call) (r reply, err error) {
 			send(receipt.Conn, receipt.Message)
 		}
 		var stored *class.Room
-		if stored, err = class.Restore(now, s.stored, isTeacher); err == nil {
+		stored, err = class.Restore(now, s.stored, isTeacher)
+		if err == nil {
 			r.Stored = stored.Moment.New
 		}
 	case "restart":

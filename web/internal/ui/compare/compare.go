@@ -122,7 +122,8 @@ func side(c *wire.Compared, i int, diagram *picture.Picture) h.Node {
 func results(c *wire.Compared) h.Node {
 	columns := []widget.Column{widget.Col("")}
 	for i, s := range c.Sides {
-		if columns = append(columns, widget.Num(letter(i))); len(c.Sides) > 2 { // Only two have a diagram to name them.
+		columns = append(columns, widget.Num(letter(i)))
+		if len(c.Sides) > 2 { // Only two have a diagram to name them.
 			columns[0].Name, columns[i+1].Name = tr.T("Members"), strings.TrimPrefix(s.Name, "members=")
 		}
 	}

@@ -184,7 +184,8 @@ func (c *Console) Print(lines []wire.Line) {
 	follows := !c.reading
 	for _, l := range lines {
 		follows = follows || l.Kind == wire.LineTyped || l.Kind == wire.LineErr
-		if opens = opens || l.Kind == wire.LinePage || l.Kind == wire.LineCaution; l.Kind == wire.LineErr {
+		opens = opens || l.Kind == wire.LinePage || l.Kind == wire.LineCaution
+		if l.Kind == wire.LineErr {
 			last = l
 		}
 	}
@@ -210,7 +211,8 @@ func (c *Console) Print(lines []wire.Line) {
 func (c *Console) atEnd() bool { return c.output.Unseen().H < 20 }
 
 func (c *Console) scrolled() {
-	if c.reading = !c.atEnd(); !c.reading && c.scrollback.behind() {
+	c.reading = !c.atEnd()
+	if !c.reading && c.scrollback.behind() {
 		c.showOutput(!c.output.Hidden())
 	}
 	c.measure()
@@ -279,7 +281,8 @@ func (c *Console) TogglePrompt() {
 func (c *Console) Leave() {
 	c.showOutput(false)
 	c.env.SetState("prompt", "")
-	if c.env.FocusStage(); c.docked { // The stage may be hidden.
+	c.env.FocusStage()
+	if c.docked { // The stage may be hidden.
 		c.env.El("panes").Find("[aria-pressed=true]").FocusInPlace()
 	}
 }

@@ -44,7 +44,8 @@ func (s *scrollback) behind() bool { return s.to < s.lost+len(s.kept) }
 func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 	first := len(s.kept)
 	for size := 0; first > 0 && len(s.kept)-first < shownLines; first-- {
-		if size += len(s.kept[first-1].Text); size > shownBytes && first < len(s.kept) {
+		size += len(s.kept[first-1].Text)
+		if size > shownBytes && first < len(s.kept) {
 			break
 		}
 	}

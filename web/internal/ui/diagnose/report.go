@@ -32,7 +32,8 @@ func (v *View) Verdict() []h.Node {
 	headline, sentence, tone := tr.Of(r.Headline()), tr.Of(r.Sentence()), string(r.Verdict)
 	if len(r.Findings) > 0 {
 		f := &r.Findings[v.Chosen]
-		if sentence = tr.Of(f.Sentence()); f.Likely {
+		sentence = tr.Of(f.Sentence())
+		if f.Likely {
 			tone = "likely"
 		} else if f.Tied {
 			headline = tr.T("The evidence cannot decide. One possibility:")

@@ -70,7 +70,8 @@ func (o Operation) Command() string {
 func clause(name, items string) string {
 	words := ""
 	for item := range strings.SplitSeq(items, ";") {
-		if item = strings.TrimSpace(item); item != "" {
+		item = strings.TrimSpace(item)
+		if item != "" {
 			words += " " + script.Word(item)
 		}
 	}

@@ -28,7 +28,8 @@ func summarize(f *wire.Frame) health {
 		return s.Leader != "" && s.From <= f.Playback.Now
 	})
 	for _, fact := range f.Health { // It is no fault to lack a leader during the first election.
-		if facts[fact.ID] = fact; fact.Tone == wire.Bad && (everLed || fact.ID != "leader") {
+		facts[fact.ID] = fact
+		if fact.Tone == wire.Bad && (everLed || fact.ID != "leader") {
 			bad = append(bad, fact)
 		}
 	}

@@ -196,7 +196,8 @@ func (c *Course) begin(logic, prose string) {
 	case 4:
 		l.Step, l.Chosen, l.Hints, l.Run = wire.LessonStep(number(0)), number(1), number(2), fields[3]
 	}
-	if c.fetching = ""; l.Step > wire.Predict && strings.Contains(logic, "\n-- step --") {
+	c.fetching = ""
+	if l.Step > wire.Predict && strings.Contains(logic, "\n-- step --") {
 		c.openFormer(id, l.Run)
 		return
 	}

@@ -19,7 +19,8 @@ type Desk struct {
 
 // Show brings a pane to the front.
 func (d *Desk) Show(pane action.Pane) {
-	switch d.pane = pane; pane {
+	d.pane = pane
+	switch pane {
 	case action.LogsPane:
 		d.env.Perform(action.InLesson(wire.LessonLogs))
 	case action.MetricsPane:
@@ -68,7 +69,8 @@ func (d *Desk) paint(f *wire.Frame) {
 }
 
 func (d *Desk) fill() {
-	if d.env.SetState("pane", string(d.pane)); d.pane == "" {
+	d.env.SetState("pane", string(d.pane))
+	if d.pane == "" {
 		return
 	}
 	console := d.env.El("console").Rendered()
@@ -79,7 +81,8 @@ func (d *Desk) fill() {
 	if tab := d.env.El("panes").Find("[aria-pressed=true]"); tab.Exists() && tab.Rendered() {
 		return
 	}
-	if d.pane = action.ConsolePane; !console {
+	d.pane = action.ConsolePane
+	if !console {
 		d.pane = action.LogsPane
 	}
 	d.env.SetState("pane", string(d.pane))

@@ -59,7 +59,8 @@ func (x *Index) stepPage(l *wire.LessonCard) page {
 	d, class, label := l.Directed, "task", tr.T("Continue")
 	p := page{where: tr.T("Step %d of %d", d.Step, d.Steps)}
 	if !d.Ahead {
-		if class = "result"; d.Step == d.Steps {
+		class = "result"
+		if d.Step == d.Steps {
 			label = tr.T("Check answer")
 		}
 		p.more = []any{quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again"))}

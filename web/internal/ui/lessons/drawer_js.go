@@ -45,7 +45,8 @@ func (d *Drawer) Open() {
 
 // Hide uncovers the action bar, if there is a button that brings the drawer back.
 func (d *Drawer) Hide() {
-	if d.move(back); d.env.El("to-lesson").Rendered() {
+	d.move(back)
+	if d.env.El("to-lesson").Rendered() {
 		d.env.FocusStage()
 	} else {
 		d.move(front)
@@ -54,7 +55,8 @@ func (d *Drawer) Hide() {
 
 // Close closes the drawer. It ends the lesson too, because nothing would explain anymore why the run pauses.
 func (d *Drawer) Close() {
-	if d.move(""); d.shown.ID != "" { // Any lesson action would make a student stop following the class.
+	d.move("")
+	if d.shown.ID != "" { // Any lesson action would make a student stop following the class.
 		d.env.Perform(action.InLesson(wire.LessonLeave))
 	}
 	d.env.FocusStage()
@@ -103,7 +105,8 @@ func (d *Drawer) Color(mentions []picture.Mention) {
 	same := slices.EqualFunc(d.index.Mentions, mentions, func(a, b picture.Mention) bool {
 		return a.Text == b.Text && a.Fill == b.Fill && a.Edge == b.Edge && a.Ink == b.Ink
 	})
-	if d.index.Mentions = mentions; !same && d.env.Frame.Card != nil {
+	d.index.Mentions = mentions
+	if !same && d.env.Frame.Card != nil {
 		d.fill()
 	}
 }

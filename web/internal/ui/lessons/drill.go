@@ -95,7 +95,8 @@ func PaneTabs(current action.Pane, console bool) (list []h.Node) {
 	add := func(pane action.Pane, label string) {
 		list = append(list, h.Button(pane, h.Key(string(pane)), h.State("aria-pressed", pane == current), label))
 	}
-	if add(action.AlertPane, tr.T("Alert")); console {
+	add(action.AlertPane, tr.T("Alert"))
+	if console {
 		add(action.CommandsPane, tr.T("Commands"))
 		add(action.ConsolePane, tr.T("Console"))
 	}

@@ -94,7 +94,8 @@ func Progress(l *wire.Taken, run string) string {
 func (x *Index) place(id string) (place, of int) {
 	for i := range x.all {
 		if e := &x.all[i]; e.main {
-			if of++; e.answersTo(id) {
+			of++
+			if e.answersTo(id) {
 				place = of
 			}
 		}

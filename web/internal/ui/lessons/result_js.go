@@ -35,7 +35,8 @@ func (c *Course) recallResult(l *wire.Lesson) {
 // meetRival makes a drill open in the variation that the end of its address names, if it names one.
 func (c *Course) meetRival(l *wire.Lesson, fields string) {
 	page := &c.Drawer.index.drill
-	if page.home = c.env.Options.Home; l.ID != c.shown.ID {
+	page.home = c.env.Options.Home
+	if l.ID != c.shown.ID {
 		page.rival, _ = parseRival(c.env.Remembered(rivalPrefix + l.ID)) // Usually there is none.
 	}
 	r, ok := parseRival(fields)

@@ -48,7 +48,8 @@ func (m *Menu) OpenFrom(popup action.Popup, items func() []h.Node) {
 		return
 	}
 	anchor := m.env.El("tools").Box()
-	if m.trigger = trigger; trigger.Exists() && trigger.Rendered() {
+	m.trigger = trigger
+	if trigger.Exists() && trigger.Rendered() {
 		anchor = trigger.Box()
 		trigger.SetAttribute("aria-expanded", "true")
 	}

@@ -92,7 +92,8 @@ func (i Imported) Report() (report []h.Node) {
 	flags := map[string][]string{}
 	for _, x := range i.Ignored {
 		reason := tr.Of(x.Reason)
-		if flags[reason] = append(flags[reason], "--"+x.Flag); !slices.Contains(reasons, reason) {
+		flags[reason] = append(flags[reason], "--"+x.Flag)
+		if !slices.Contains(reasons, reason) {
 			reasons = append(reasons, reason)
 		}
 	}

@@ -31,7 +31,8 @@ func (d *Dialog) imported() Imported {
 
 // OpenImport opens the dialog with the cursor in the field for a configuration.
 func (d *Dialog) OpenImport() {
-	if d.env.Perform(action.NewRun); d.env.El("dlg-fresh").IsOpen() { // An embed may not offer it.
+	d.env.Perform(action.NewRun)
+	if d.env.El("dlg-fresh").IsOpen() { // An embed may not offer it.
 		d.startingPoint("").Set("checked", true)
 		d.env.Find("fresh-own").Toggle("open", true)
 		d.env.Find("fresh-import").Focus()
@@ -43,7 +44,8 @@ func (d *Dialog) take(contents string) bool {
 	if len(Import(contents).Pairs) == 0 && !strings.Contains(contents, "apiVersion:") {
 		return false
 	}
-	if d.OpenImport(); !d.env.El("dlg-fresh").IsOpen() {
+	d.OpenImport()
+	if !d.env.El("dlg-fresh").IsOpen() {
 		return false
 	}
 	d.env.Find("fresh-import").Set("value", contents)

@@ -17,7 +17,8 @@ func (k *Keeper) OpenList() {
 				runs[i].ID = "" // The current run's ID keeps changing while the list is open.
 			}
 		}
-		if k.list.runs = runs; len(runs) > 0 {
+		k.list.runs = runs
+		if len(runs) > 0 {
 			k.askToPersist()
 		}
 		k.paintList()
@@ -82,7 +83,8 @@ func (k *Keeper) Restore() {
 
 func (k *Keeper) rename(id, name string) {
 	r := &k.list.runs[k.index(id)]
-	if r.Name = name; id != "" {
+	r.Name = name
+	if id != "" {
 		k.db.replace("", r)
 		return
 	}

@@ -57,7 +57,8 @@ func TestRunsAreListedWithWhatCanBeDone(t *testing.T) {
 	if strings.Count(page, "forget") != 1 || strings.Index(page, "name-b") > strings.Index(page, `name-"`) {
 		t.Errorf("the run that is shown can be deleted, or is not the older:\n%s", page)
 	}
-	if page = h.HTML((&list{deleted: &run{ID: "c"}}).nodes(date)); !strings.Contains(page, "no saved runs") ||
+	page = h.HTML((&list{deleted: &run{ID: "c"}}).nodes(date))
+	if !strings.Contains(page, "no saved runs") ||
 		!strings.Contains(page, "unforget") {
 		t.Errorf("the empty list says\n%s", page)
 	}

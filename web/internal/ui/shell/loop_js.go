@@ -87,7 +87,8 @@ func (l *loop) tick(now float64) {
 			l.send(now)
 		}
 	}
-	if l.schedule.paintSome(); l.schedule.due != 0 {
+	l.schedule.paintSome()
+	if l.schedule.due != 0 {
 		l.wake()
 	}
 }
@@ -149,7 +150,8 @@ func (l *loop) answered(data js.Value) {
 	l.waiting = false
 	l.onReply(&r, data.Get("motion"))
 	l.sent = nil
-	if l.idle = !l.wanted(); !l.idle || l.schedule.due != 0 {
+	l.idle = !l.wanted()
+	if !l.idle || l.schedule.due != 0 {
 		l.wake()
 	}
 }

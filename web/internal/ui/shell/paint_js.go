@@ -38,7 +38,8 @@ func (s *Shell) repaint() {
 
 func (s *Shell) resized() {
 	s.story.Measure()
-	if s.stage.Measure(); s.moment != nil {
+	s.stage.Measure()
+	if s.moment != nil {
 		s.schedule.paintStage()
 		s.env.Motion.Call("again")
 	}
@@ -125,7 +126,8 @@ func (s *Shell) paintBar() {
 
 func (s *Shell) paintHeader(f *wire.Frame) {
 	s.paintBar()
-	if s.welcome = s.welcome && f.Run.Example && !s.course.Drawer.IsOpen(); s.welcome {
+	s.welcome = s.welcome && f.Run.Example && !s.course.Drawer.IsOpen()
+	if s.welcome {
 		s.env.Paint("welcome", header.Welcome(s.env.PageURL("drills/")))
 	}
 	s.env.El("welcome").Show(s.welcome)

@@ -83,14 +83,16 @@ func (s *schedule) next() int {
 
 func (s *schedule) paint(part int) {
 	s.due &^= 1 << part
-	if s.stageLast = part <= partSpots; !s.stageLast {
+	s.stageLast = part <= partSpots
+	if !s.stageLast {
 		s.turn = part
 	}
 	start := dom.Now()
 	s.parts[part](s.env.Frame)
 	s.took[part] = max(dom.Now()-start, 0.95*s.took[part]) // A table or the events don't change in every frame.
 	if s.blank != 0 {
-		if s.blank &^= 1 << part; s.blank == 0 {
+		s.blank &^= 1 << part
+		if s.blank == 0 {
 			s.ready()
 		}
 	}

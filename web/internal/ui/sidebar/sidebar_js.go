@@ -109,7 +109,8 @@ func (s *Sidebar) ViewChosen(view *viewdef.View) {
 
 // ToggleEvents opens or closes the events.
 func (s *Sidebar) ToggleEvents() {
-	if s.events = !s.events; s.events && s.table != "" && s.env.IsNarrow() { // There is room for one of them.
+	s.events = !s.events
+	if s.events && s.table != "" && s.env.IsNarrow() { // There is room for one of them.
 		s.ToggleTable()
 	}
 	s.env.Ask(wire.Action{Kind: wire.Refresh})

@@ -46,7 +46,8 @@ func (s *Stage) currentStop() int {
 
 func (s *Stage) preview(index int) {
 	stops := s.picture.Handle.Stops
-	if index = min(max(index, 0), len(stops)-1); index == s.currentStop() {
+	index = min(max(index, 0), len(stops)-1)
+	if index == s.currentStop() {
 		return
 	}
 	s.drag.stop = &stops[index]

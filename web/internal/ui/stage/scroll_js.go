@@ -57,7 +57,8 @@ func (s *Stage) scrollBy(pixels float64) bool {
 	if s.scroll.distance*pixels < 0 {
 		s.scroll.distance = 0
 	}
-	if s.scroll.distance += pixels; math.Abs(s.scroll.distance) >= scrollStep {
+	s.scroll.distance += pixels
+	if math.Abs(s.scroll.distance) >= scrollStep {
 		s.scroll.distance = 0
 		s.scrollPast(pixels)
 	}

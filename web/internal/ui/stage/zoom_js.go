@@ -39,7 +39,8 @@ func (s *Stage) listenToZoom() {
 		}
 	})
 	timer := s.env.NewTimer(func() {
-		if z.held = z.resting; z.held != "" {
+		z.held = z.resting
+		if z.held != "" {
 			s.openMenu(z.held)
 		}
 	})

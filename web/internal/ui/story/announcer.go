@@ -76,7 +76,8 @@ func verdictWords(f *wire.Frame) string {
 // guide returns the user's next task, once, after the result of the one before.
 func (a *Announcer) guide(g *wire.Guide) (said string) {
 	if g.Task != a.task {
-		if said = g.Task; g.Result != a.result {
+		said = g.Task
+		if g.Result != a.result {
 			said = strings.TrimSpace(g.Result + " " + said)
 		}
 	}

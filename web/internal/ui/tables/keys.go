@@ -111,7 +111,8 @@ func keyRow(k *wire.Keys, r *wire.KeyRow, chosen wire.Selection) h.Node {
 		class, content := columnClass(k, revision), h.Node{}
 		if len(versions) > 0 && versions[0].Revision == revision {
 			content, exists, versions = versionCell(r.Key, &versions[0], chosen), versions[0].Number > 0, versions[1:]
-		} else if exists = exists || revision == r.Since; exists {
+		} else if exists || revision == r.Since {
+			exists = true
 			class += " band"
 		}
 		row.Add(td(h.Key(text.Decimal(revision)), h.Class(class), content))

@@ -89,7 +89,8 @@ func (s Scale) Shows(at int64) bool { return s.From <= at && at <= s.To }
 
 // Span returns the window of a length that starts as near to an instant as it can.
 func (s Scale) Span(from, length int64) Window {
-	if length = max(length, shortestWindow); length >= s.whole {
+	length = max(length, shortestWindow)
+	if length >= s.whole {
 		return Window{}
 	}
 	from = min(max(from, 0), s.whole-length)

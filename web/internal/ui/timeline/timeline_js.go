@@ -51,7 +51,8 @@ func New(env *ui.Env) *Timeline {
 		env.Perform(action.Seek(int64(e.Target().Field().ValueAsNumber())))
 	})
 	env.OnResize(t.el, func() {
-		if t.scale.Width = t.el.Viewport().W; env.Frame != nil {
+		t.scale.Width = t.el.Viewport().W
+		if env.Frame != nil {
 			t.Paint(env.Frame)
 		}
 	})

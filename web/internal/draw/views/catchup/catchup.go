@@ -45,7 +45,8 @@ func (m *Model) Configure(option string) bool {
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w := r.World()
 	leader, n := w.Leader(), len(w.Members())
-	if *m = (Model{length: m.length}); leader == nil || n < 2 {
+	*m = Model{length: m.length}
+	if leader == nil || n < 2 {
 		return
 	}
 	if w.Members()[n-1] == leader {
@@ -122,7 +123,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 		Snapshot: m.snapshot, Started: m.started}
 	c.Say(logs.Sentence().Plain())
 	c.Text = c.Caption.Text
-	if c.Reach(legend.Bottom()); c.IsNarrow() { // A longer legend must not move the controls.
+	c.Reach(legend.Bottom())
+	if c.IsNarrow() { // A longer legend must not move the controls.
 		c.Reach(lower + 52 + 2*picture.LegendRow)
 	}
 }

@@ -56,7 +56,8 @@ func (m *Model) annotate(c *picture.Canvas) {
 		case !c.Has("clock") || x.Role != wire.RoleFollower:
 		case (leader == nil || !c.Fits() && m.firstTimeout != leader.Name) && x.Timer.Timeout > 0:
 			left := tr.Span(max(x.Timer.Timeout-x.Timer.Elapsed, 0))
-			if x.Note.Brief = tr.T("times out in %s", left); c.IsNarrow() {
+			x.Note.Brief = tr.T("times out in %s", left)
+			if c.IsNarrow() {
 				x.Note.Brief = tr.T("timer: %s", left)
 			}
 		case leader != nil && x.Vote == leader.Name && x.Term == leader.Term:
@@ -71,7 +72,8 @@ func (m *Model) abbreviate(c *picture.Canvas) {
 	f := *c.Frame
 	f.Members, f.Clients, c.Frame = slices.Clone(f.Members), slices.Clone(f.Clients), &f
 	for i := range f.Members {
-		if f.Members[i].Timer.Timeout = 0; !f.Members[i].Up {
+		f.Members[i].Timer.Timeout = 0
+		if !f.Members[i].Up {
 			f.Members[i].Note = wire.Note{}
 		} else if hash := m.hashes[f.Members[i].Name]; hash != "" {
 			f.Members[i].Note = wire.Note{Text: hash, Brief: hash}
@@ -86,7 +88,8 @@ func (m *Model) abbreviate(c *picture.Canvas) {
 			x.Activity = strings.TrimSuffix(x.Activity, tr.T("%s, serializable", ""))
 		}
 		if result, _, found := strings.Cut(x.Note, ", "+tr.T("revision")); found {
-			if x.Note = result; strings.HasPrefix(x.Activity, "get ") {
+			x.Note = result
+			if strings.HasPrefix(x.Activity, "get ") {
 				x.Note = "→ " + result
 			}
 		} else if x.Activity == "hashkv" && len(m.hashes) > 1 {

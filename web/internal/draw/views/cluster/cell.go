@@ -28,15 +28,19 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 	paint, state := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader}, ""
 	switch cell.State {
 	case Committed:
-		if paint = (picture.Paint{Fill: fill}); m.Racing {
+		paint = picture.Paint{Fill: fill}
+		if m.Racing {
 			state = tr.T("committed")
 		}
 	case OnDisk:
-		if state = tr.T("on disk"); m.Count.Votes && c.Figure == nil && note.Width(tr.T("unconfirmed")) <= box.W-4 {
+		state = tr.T("on disk")
+		if m.Count.Votes && c.Figure == nil && note.Width(tr.T("unconfirmed")) <= box.W-4 {
 			state = tr.T("unconfirmed") // Without a leader, it may never be committed.
 		}
 	case Writing:
-		if paint.Dashed, state = true, tr.T("writing"); m.Rows[row].SlowDisk && c.Figure != nil && !c.Fits() {
+		paint.Dashed = true
+		state = tr.T("writing")
+		if m.Rows[row].SlowDisk && c.Figure != nil && !c.Fits() {
 			state, note = tr.T("slow disk"), note.In(picture.Slow)
 		}
 	case InFlight:
@@ -52,11 +56,15 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 		} else if lost := tr.T("term %d, lost", cell.Term); c.Figure != nil && cell.Term != m.termAt(index) &&
 			note.Width(lost) <= box.W-6 { // The band above it names another term.
 			state = lost
-		} else if state = tr.T("never committed"); note.Width(state) > box.W-6 {
+		} else if never := tr.T("never committed"); note.Width(never) <= box.W-6 {
+			state = never
+		} else {
 			state = tr.T("conflicts")
 		}
 	} else if cell.State == Committed && slices.Contains(m.Rejected, index) {
-		if state, note = tr.T("rejected"), note.In(picture.Bad); box.H < 34 {
+		state = tr.T("rejected")
+		note = note.In(picture.Bad)
+		if box.H < 34 {
 			label = readings.Label{}
 		}
 	} else if cell.Term > 0 && cell.Term != m.termAt(index) {

@@ -64,7 +64,8 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 			continue
 		}
 		bar.X = axis.At(max(s.From-zero, axis.Low))
-		if bar.W = max(axis.At(to-zero)-bar.X, 2); s.Leader == "" {
+		bar.W = max(axis.At(to-zero)-bar.X, 2)
+		if s.Leader == "" {
 			c.Box(bar, 4, picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad})
 			if label := tr.T("no leader for %s ms", tr.Grouped((to-s.From)/1000)); s.From == zero {
 				ink := picture.Bad
@@ -83,7 +84,9 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 		x, style := bar.X+bar.W/2, picture.Strong.Sized(12).In(picture.OnLeader).Centered()
 		leads, term := tr.T("%s leads", s.Leader), tr.T("term %d", s.Term)
 		if max(style.Width(leads), style.Width(term)) > bar.W-4 {
-			if x, style = bar.X+bar.W+6, picture.Strong.Sized(12); to < now {
+			x = bar.X + bar.W + 6
+			style = picture.Strong.Sized(12)
+			if to < now {
 				continue
 			}
 		}

@@ -131,7 +131,8 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	for i := range m.Rows {
 		m.drawRow(c, &g, i, box)
 	}
-	if bottom = m.drawCommit(c, &g, box, bottom); c.Has("log") && c.Has("majorities") {
+	bottom = m.drawCommit(c, &g, box, bottom)
+	if c.Has("log") && c.Has("majorities") {
 		bottom = m.drawMajorities(c, &g, bottom)
 	}
 	return bottom, m.shown(&g)

@@ -169,7 +169,8 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 // findLostCommits handles a leader whose log conflicts with committed entries. It is those that are doomed then.
 func (m *Model) findLostCommits(w *world.World) {
 	leader := slices.Index(w.Members(), w.Leader())
-	if m.Unsafe = w.Broken() != nil && leader >= 0 && m.Rows[leader].Doomed > 0; !m.Unsafe {
+	m.Unsafe = w.Broken() != nil && leader >= 0 && m.Rows[leader].Doomed > 0
+	if !m.Unsafe {
 		return
 	}
 	shared := int(m.Rows[leader].Last) - m.Rows[leader].Doomed

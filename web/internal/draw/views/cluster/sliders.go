@@ -87,13 +87,15 @@ func loadSlider(f *wire.Frame) (s picture.Slider) {
 	var others []string
 	total := 0
 	for i, l := range slices.DeleteFunc(slices.Clone(f.Loads), func(l wire.Load) bool { return l.Compacts }) {
-		if total += cmp.Or(l.PerSecond, math.MaxInt32); i == 0 {
+		total += cmp.Or(l.PerSecond, math.MaxInt32)
+		if i == 0 {
 			load.Client, load.Update = script.Name(l.Client), l.Update
 		} else {
 			others = append(others, "load off --client "+l.Client)
 		}
 	}
-	if s.Value = tr.Grouped(int64(total)); total >= math.MaxInt32 {
+	s.Value = tr.Grouped(int64(total))
+	if total >= math.MaxInt32 {
 		s.Value = tr.T("max")
 	}
 	addStop(&s, true, "0", append(others, "load off --client "+string(load.Client))...)

@@ -89,7 +89,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	c.TickLabels(x, y.Start+14, x.Ticks(1), func(i int64) string { return m.Slider.Names[i] })
 	c.WriteIn(plot.X+plot.W/2, y.Start+34, plot.W, m.Slider.Label, picture.Note.Centered())
-	if c.Reach(y.Start + 38); c.Has("throughput") {
+	c.Reach(y.Start + 38)
+	if c.Has("throughput") {
 		m.drawBars(c, x, y, step)
 		m.drawDetail(c, y.Start+54)
 	} else {

@@ -69,7 +69,8 @@ func drawSample(c *picture.Canvas, writes []write, top float64) {
 func drawCopies(c *picture.Canvas, voters int, top float64) {
 	members, center := c.Frame.Members, c.Area.X+c.Area.W/2
 	leader := slices.IndexFunc(members, func(m wire.Member) bool { return m.Role == wire.RoleLeader })
-	if c.Reach(top + 116); leader < 0 {
+	c.Reach(top + 116)
+	if leader < 0 {
 		return
 	}
 	others := slices.Concat(members[:leader], members[leader+1:])

@@ -150,7 +150,9 @@ func (m *Model) drawSquares(c *picture.Canvas, box scene.Rect, drawKey func(part
 	step := min(max(math.Sqrt(box.W*height/330), 14), 30)
 	columns, rows := int(box.W/step), max(int(height/step), 2)
 	if c.Fits() { // A square stands for as many bytes in every step of a lesson, whatever room is left.
-		if columns, rows = 35, 8; c.IsNarrow() && height > box.W/3 {
+		columns = 35
+		rows = 8
+		if c.IsNarrow() && height > box.W/3 {
 			columns, rows = 28, 10
 		}
 	}
@@ -317,7 +319,8 @@ func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect, prefixes []inspe
 	gutter, parts := 0.0, m.parts()
 	for i := range prefixes {
 		p := &prefixes[i]
-		if p.Name = readings.Key(p.Name); p.Name == "" {
+		p.Name = readings.Key(p.Name)
+		if p.Name == "" {
 			p.Name = tr.T("(no prefix)")
 		}
 		gutter = min(max(gutter, picture.Code.Sized(12).Width(p.Name)+10), box.W/2)

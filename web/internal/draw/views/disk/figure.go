@@ -32,10 +32,12 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	if c.Has("trend") && !c.IsNarrow() {
 		file, trend = picture.Columns(c.Area, 0.55, 32)
 	}
-	if file.H = 250; file.W >= 600 {
+	file.H = 250
+	if file.W >= 600 {
 		file.H = 214
 	}
-	if trend.H = 226; !c.IsNarrow() && !c.Has("members") && !c.Has("prefixes") {
+	trend.H = 226
+	if !c.IsNarrow() && !c.Has("members") && !c.Has("prefixes") {
 		file.H, trend.H = c.Stretch(file.H, 360, 1, 24), c.Stretch(trend.H, 360, 1, 0)
 	}
 	if c.Fits() && !c.Has("trend") {

@@ -93,7 +93,8 @@ func (p *pair) log() row {
 	count := func(n raft.Index) string { return tr.N(int(n), "%d entry", "%d entries", n) }
 	stored, _ := p.member.Directory().WAL().Synced()
 	var confirmed raft.Index
-	if r.own.note = count(stored); p.record != nil {
+	r.own.note = count(stored)
+	if p.record != nil {
 		progress, _ := p.leader.Node().ProgressOf(raft.ID(p.record.Member))
 		confirmed, r.recorded.note = progress.Match, count(progress.Match)
 	}

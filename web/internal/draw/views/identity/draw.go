@@ -101,7 +101,8 @@ func (s *side) draw(c *picture.Canvas, box scene.Rect, differs bool) {
 			c.Box(cell, 4, picture.Paint{Stroke: paint.Stroke, Width: 1, Dashed: true})
 			continue
 		}
-		if c.Box(cell, 4, picture.Paint{Fill: picture.Data}); cell.W >= 16 {
+		c.Box(cell, 4, picture.Paint{Fill: picture.Data})
+		if cell.W >= 16 {
 			c.WriteFirst(cell.X+cell.W/2, middle, cell.W, picture.Tick.In(picture.OnData).Centered(), name)
 		}
 	}

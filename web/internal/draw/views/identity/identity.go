@@ -76,7 +76,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	for _, name := range asked {
 		row := comparisons[name](&p)
-		if m.rows = append(m.rows, row); row.differs && m.complaint == nil {
+		m.rows = append(m.rows, row)
+		if row.differs && m.complaint == nil {
 			m.complaint = p.latestLine(row.symptom)
 		}
 	}

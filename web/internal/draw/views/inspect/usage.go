@@ -37,7 +37,8 @@ const (
 func (u *Usage) Update(s *mvcc.Store, moving bool) {
 	distance := func(a, b int64) int64 { return max(a-b, b-a) }
 	changed := distance(s.Revision(), u.revision) + distance(int64(s.Rows()), int64(u.rows))
-	if u.steady++; changed != u.changed {
+	u.steady++
+	if changed != u.changed {
 		u.changed, u.steady = changed, 0
 	}
 	if changed > 0 && (!moving || u.steady > steadyUpdates || s.Rows() <= cheapRows || changed*10 > int64(s.Rows())) {
@@ -57,7 +58,8 @@ func scan(s *mvcc.Store) []Prefix {
 	of := func(key string) *Prefix {
 		if name := readings.Directory(key); last < 0 || list[last].Name != name {
 			var known bool
-			if last, known = places[name]; !known {
+			last, known = places[name]
+			if !known {
 				last, places[name], list = len(list), len(list), append(list, Prefix{Name: name})
 			}
 		}

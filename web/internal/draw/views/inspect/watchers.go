@@ -121,7 +121,8 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	}
 	v.Ahead = readings.AheadOfEtcd(w, v.Seen)
 	v.Events = received(c, x.ID)
-	if v.Since = x.Request.Start; v.Since == 0 {
+	v.Since = x.Request.Start
+	if v.Since == 0 {
 		v.Since = v.Seen + 1
 		if len(v.Events) > 0 {
 			v.Since = v.Events[0].Revision
@@ -147,11 +148,13 @@ func (v *Watcher) countChanges(store *mvcc.Store, matches func(*mvcc.Change) boo
 	v.Missing, v.Missed = 0, nil
 	for c := range store.Changes(v.Seen + 1) {
 		if matches(&c) {
-			if v.Missing++; v.Missing <= eventsMost {
+			v.Missing++
+			if v.Missing <= eventsMost {
 				v.Missed = append(v.Missed, c.Revision.Main)
 			}
 		}
-		if looked++; looked == CountedMost {
+		looked++
+		if looked == CountedMost {
 			break
 		}
 	}

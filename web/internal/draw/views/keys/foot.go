@@ -53,7 +53,8 @@ func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect) {
 		if p.Name == "" || m.Prefix != "" && m.Prefix != p.Name || used+8+picture.PillWidth(label) > box.W {
 			continue
 		}
-		if used += 8 + picture.PillWidth(label); p.Name == m.Prefix {
+		used += 8 + picture.PillWidth(label)
+		if p.Name == m.Prefix {
 			chosen = len(choices)
 		}
 		choices = append(choices, action.Control{Label: label, Action: action.Adjust{Setting: setPrefix, Text: p.Name}})

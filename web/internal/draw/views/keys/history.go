@@ -106,11 +106,13 @@ func lastRequest(w *world.World) Request {
 		case api.Compaction:
 			r.Kind = Compaction
 		default:
-			if r.Kind = Other; op.Err != "" && op.Request.Changes() {
+			r.Kind = Other
+			if op.Err != "" && op.Request.Changes() {
 				r.Kind = Write
 			} else if op.Response != nil {
 				eachWrite(c, op.Response.Body, func(_, _ string, deleted bool) {
-					if r.Kind = Write; deleted {
+					r.Kind = Write
+					if deleted {
 						r.Kind = Deletion
 					}
 				})

@@ -150,7 +150,8 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		if len(member.Lessor().Keys(l.ID)) == 0 {
 			m.Leases = append(m.Leases, leaseOf(w, l))
 		}
-		if looked++; looked == rowsMost || len(m.Leases) == 2 {
+		looked++
+		if looked == rowsMost || len(m.Leases) == 2 {
 			break
 		}
 	}

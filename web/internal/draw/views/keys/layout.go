@@ -64,7 +64,8 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	room := box.X + box.W - after - g.left
 	fit := max(int(room/least), 2)
 	g.columns = m.Columns
-	if g.earlier = len(g.columns) > fit || len(g.columns) == 0 || g.columns[0] > 2; g.earlier {
+	g.earlier = len(g.columns) > fit || len(g.columns) == 0 || g.columns[0] > 2
+	if g.earlier {
 		first := max(len(g.columns)-fit+1, 0)
 		if i := slices.Index(g.columns, m.Last.Result.Revision); m.follows() && i >= 0 && (i < first || !c.Fits()) {
 			first = min(first, max(i+2-fit, 0)) // what the request was about stays in sight
@@ -102,7 +103,8 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	order.Stable(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
 	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 112, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
-	if g.cell = 46; c.Fits() {
+	g.cell = 46
+	if c.Fits() {
 		g.rowHeight = c.Stretch(figureRowHeight, max(1.2*g.width, 90), len(g.rows), around-feet*footRoom+titleRoom)
 		g.cell = max(0.72*g.rowHeight, g.cell)
 	} else if c.Figure != nil {

@@ -93,12 +93,14 @@ func linkItems(f *wire.Frame, who, host string, peers ...string) (items []action
 	var cuts, mends, delays, restores []string
 	for _, peer := range peers {
 		pair := host + " - " + peer
-		if cuts = append(cuts, "cut "+pair); slices.Contains(f.Links, wire.Link{From: host, To: peer, By: wire.CutBySplit}) {
+		cuts = append(cuts, "cut "+pair)
+		if slices.Contains(f.Links, wire.Link{From: host, To: peer, By: wire.CutBySplit}) {
 			return []action.Control{item(tr.T("Heal the network"), "heal")}
 		} else if cut(f, host, peer) {
 			mends = append(mends, "mend "+pair)
 		}
-		if delays = append(delays, "latency "+pair+" 300ms"); slowed(f, host, peer) {
+		delays = append(delays, "latency "+pair+" 300ms")
+		if slowed(f, host, peer) {
 			restores = append(restores, "latency "+pair+" default")
 		}
 	}

@@ -160,7 +160,9 @@ func (m *Model) drawServers(c *picture.Canvas, l *layout) {
 		wrapped(c, in, tr.T("A real one is connected. It appears as a client in the Cluster view."), picture.Note, 5)
 	} else if len(m.Servers) == 0 {
 		in := card(c, "servers", l.servers[0], tr.T("API server"), missing)
-		if in.Y, in.H = center(in).Y-22, 42; c.Figure == nil {
+		in.Y = center(in).Y - 22
+		in.H = 42
+		if c.Figure == nil {
 			c.Box(in, 9, picture.Paint{Fill: picture.Data})
 			twoLines(c, in, "", picture.Strong, c.Controls[0].Label, picture.Strong.In(picture.OnData))
 			c.Clickable("example", in, c.Controls[0].Label, c.Controls[0].Action)
@@ -225,7 +227,8 @@ func (m *Model) drawServer(c *picture.Canvas, i int, box scene.Rect) {
 			c.Box(slot, 2, picture.Paint{Fill: picture.Watch})
 		}
 	}
-	if c.Write(cache.X+8, y, tr.T("Watch cache"), name); s.Revision > 0 {
+	c.Write(cache.X+8, y, tr.T("Watch cache"), name)
+	if s.Revision > 0 {
 		c.WriteFirst(right(cache)-8, y, cache.W-20-name.Width(tr.T("Watch cache")), picture.Small.Right(), revision,
 			tr.T("rev %d", s.Revision))
 	}
@@ -273,7 +276,8 @@ func (m *Model) drawControllers(c *picture.Canvas, l *layout, p *progress) {
 			state = tr.T("%d unscheduled", waiting.Total)
 		}
 	}
-	if wrapped(c, in, cmp.Or(m.blocked(c.Frame, x), state), style, lines); in.H >= 50 {
+	wrapped(c, in, cmp.Or(m.blocked(c.Frame, x), state), style, lines)
+	if in.H >= 50 {
 		waiting.drawPods(c, picture.Below(in, in.Y+20))
 	}
 }

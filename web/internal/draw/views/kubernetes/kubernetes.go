@@ -268,7 +268,8 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 		if !o.Deleting && o.Namespace == "default" && plainName(o.Name) {
 			m.Pod = o.Name
 		}
-		if n.Total++; pod.Phase == "Running" {
+		n.Total++
+		if pod.Phase == "Running" {
 			n.Running++
 		}
 		if len(n.Pods) < podsMost {

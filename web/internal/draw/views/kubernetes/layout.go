@@ -82,7 +82,8 @@ func arrangeStacked(box scene.Rect, members, servers, nodes int) *layout {
 	l.rows = down(scene.Rect{X: l.etcd.X + 14, Y: box.Y + 43, W: l.etcd.W - 20, H: rows}, members, 0)
 	band := scene.Rect{X: box.X, Y: bottom(l.etcd) + 20, W: box.W, H: max(92+spare/4, 74*float64(servers))}
 	kubectl, column := picture.Columns(band, 0.5, 24)
-	if kubectl.H = min(kubectl.H, 120); servers > 1 {
+	kubectl.H = min(kubectl.H, 120)
+	if servers > 1 {
 		column.W -= margin
 	}
 	l.kubectl, l.servers, l.bus = kubectl, down(column, servers, 8), bottom(band)+12
@@ -153,7 +154,8 @@ func (l *layout) toMember(server, member int, watch bool) route {
 	y := center(row).Y
 	if l.wide {
 		x := l.etcd.X - 18 - 3*lane
-		if y -= 4; watch {
+		y -= 4
+		if watch {
 			port, x, y = cache, x+5, y+8
 		}
 		if math.Abs(y-center(port).Y) < 8 { // So small a step would look like a mistake.

@@ -46,7 +46,8 @@ func latestCommand(w *world.World, t *tracer) Command {
 				line, _, _ := strings.Cut(strings.TrimSpace(stderr+stdout), "\n")
 				c.Output, c.Failed = strings.Join(strings.Fields(line[:min(len(line), 300)]), " "), c.Failed || exit != 0 ||
 					forgiven && stderr != ""
-				if c.Client = p.Client.String(); p.Server != 0 {
+				c.Client = p.Client.String()
+				if p.Server != 0 {
 					c.Server = p.Server.String()
 				}
 			}
@@ -129,7 +130,8 @@ func stores(w *world.World, key string) []Store {
 	list := make([]Store, len(w.Members()))
 	for i, m := range w.Members() {
 		s, name := &list[i], readings.LastSegment(key)
-		if s.Trouble = readings.DiskTrouble(w, m); !m.Up() {
+		s.Trouble = readings.DiskTrouble(w, m)
+		if !m.Up() {
 			continue
 		}
 		kv, found, _ := m.Store().Get(key, 0) // The current revision can always be read.
@@ -177,7 +179,8 @@ func components(w *world.World) (list []Component) {
 			c := Component{Part: partNamed[x.Kind().String()], Nodes: x.Nodes(), Client: h.String(), Server: x.Server.String(),
 				Own: x.Link, Which: which, Start: startCommand(w, x, h), number: programs[i].Number}
 			c.Link, _ = inspect.Connection(w, h, x.Server, []sim.Host{x.Server})
-			if c.Link = c.Link.With(x.Link); x.Paused {
+			c.Link = c.Link.With(x.Link)
+			if x.Paused {
 				c.Link, c.Repair = inspect.Paused, "controller resume"+which
 			}
 			if x.Works() && c.Link <= inspect.Slow {
@@ -269,7 +272,8 @@ func (m *Model) flights(w *world.World, pace view.Pace) (list []Flight) {
 		case *kubeapi.Frame:
 			f.To = m.program(w, flight.To, p.ID)
 		}
-		if list = append(list, f); len(list) == 100 {
+		list = append(list, f)
+		if len(list) == 100 {
 			break
 		}
 	}

@@ -57,7 +57,8 @@ func (m *Model) progress(f *wire.Frame) (p progress) {
 	p.passed = t.Passed
 	answered := len(t.Steps) == 0
 	for _, s := range t.Steps {
-		if answered = answered || s.Kind == Answered && !s.Failed; s.Kind >= Notified {
+		answered = answered || s.Kind == Answered && !s.Failed
+		if s.Kind >= Notified {
 			p.passed[Watched+Stage(s.Kind-Notified)] = s.At
 		}
 	}

@@ -117,8 +117,10 @@ func (t *tracer) follow(r *run.Run) Trace {
 		fresh.Command = readings.Key(kubectlLine(done[i].Command))
 		fresh.next = first + uint64(sort.Search(int(j.Next()-first),
 			func(k int) bool { return j.At(first+uint64(k)).At >= fresh.began }))
-		if tried++; j.At(first).At <= fresh.began {
-			if fresh.readOn(w); fresh.request != nil {
+		tried++
+		if j.At(first).At <= fresh.began {
+			fresh.readOn(w)
+			if fresh.request != nil {
 				*t = fresh
 				break
 			}
@@ -175,7 +177,8 @@ func (t *tracer) atMember(m *etcd.Member, r *journal.Record) {
 			if id, _, _ := readings.DecodeEntry(&entry); id != t.call {
 				continue
 			}
-			if t.Entry = uint64(i); e.Raft.Kind == raft.ProposalAppended {
+			t.Entry = uint64(i)
+			if e.Raft.Kind == raft.ProposalAppended {
 				pass(InLog)
 			} else {
 				pass(OnDisks)
@@ -208,11 +211,13 @@ func (t *tracer) sent(r *journal.Record) {
 		if t.request != nil && x == t.asked {
 			s := t.add(Answered, r, p.Label())
 			t.Uncertain = t.step(Stored) != nil && t.Revision == 0 && (p.Code == 0 || p.Code >= 500)
-			if s.Failed = p.Code == 0 || p.Code >= 400; s.Failed && p.Status != nil {
+			s.Failed = p.Code == 0 || p.Code >= 400
+			if s.Failed && p.Status != nil {
 				s.Detail += " " + p.Status.Message
 			}
 		} else if w, ok := t.pending[x]; ok && p.Code != 0 && p.Code < 500 {
-			if delete(t.pending, x); p.Code < 400 {
+			delete(t.pending, x)
+			if p.Code < 400 {
 				t.succeeded(&w.sent, w.request)
 			}
 		}
@@ -287,7 +292,8 @@ func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
 		if s.Count == 0 {
 			s.At, s.Record = int64(r.At-t.began), r.Seq
 		}
-		if s.Count++; len(t.counted) < fewPods {
+		s.Count++
+		if len(t.counted) < fewPods {
 			t.counted = append(t.counted, podID(p))
 		}
 	}

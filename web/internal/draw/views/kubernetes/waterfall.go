@@ -37,7 +37,8 @@ func (m *Model) drawWaterfall(c *picture.Canvas) float64 {
 		c.Line(from, y+12, max(to, from+2), y+12, picture.Paint{Stroke: picture.Edge, Width: 2})
 		for k, f := range t.chain.fsyncs {
 			block, paint := scene.Rect{X: max(x(f.from), from), Y: y, H: 24}, otherFsync
-			if block.W = min(x(f.to), to) - block.X; f.first <= l.entry && l.entry <= f.last {
+			block.W = min(x(f.to), to) - block.X
+			if f.first <= l.entry && l.entry <= f.last {
 				end := to // The leader also waits for the followers' copies.
 				if k+1 < len(t.chain.fsyncs) {
 					end = min(end, x(t.chain.fsyncs[k+1].from))

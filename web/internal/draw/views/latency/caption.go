@@ -59,7 +59,8 @@ func (m *Model) describe(c *picture.Canvas) {
 			cause = m.slowestText()
 		}
 		summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99)) + " " + cause + "."
-		if c.Text += " " + summary; ofAll {
+		c.Text += " " + summary
+		if ofAll {
 			c.Text = summary
 		}
 	}

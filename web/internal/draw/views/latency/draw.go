@@ -271,7 +271,8 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		}
 		label := box
 		if x := axis.At(w.Committed); paint.Fill == "" && x > box.X { // clear of the commit line
-			if label.X, label.W = x, box.X+box.W-x; label.W < min(x-box.X, 72) {
+			label.X, label.W = x, box.X+box.W-x
+			if label.W < min(x-box.X, 72) {
 				label.X, label.W = box.X, min(x-box.X, box.W)
 			}
 		}

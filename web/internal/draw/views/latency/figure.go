@@ -31,7 +31,8 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		box.H += 32 // for the title
 	}
 	bottom := m.drawWaterfall(c, box)
-	if c.Reach(bottom); !c.Fits() && m.Axis > 0 {
+	c.Reach(bottom)
+	if !c.Fits() && m.Axis > 0 {
 		drawLegend(c, bottom+12)
 	}
 	alone := *m

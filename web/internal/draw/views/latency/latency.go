@@ -116,14 +116,16 @@ func (m *Model) breakDown(done *chunk.List[monitor.Breakdown], from, to sim.Time
 	stride := 1 + m.Count/500
 	for i, n := done.Len()-1, 0; i >= done.First() && done.Ref(i).At >= from; i-- {
 		if b := done.Ref(i); b.Changes && b.At <= to {
-			if n++; n/sim.MaxMembers%stride == 0 { // in runs, because clients take the members in turn
+			n++
+			if n/sim.MaxMembers%stride == 0 { // in runs, because clients take the members in turn
 				forwarded := min(b.Stages[monitor.Forwarded], 1)
 				writes[forwarded] = append(writes[forwarded], b)
 			}
 		}
 	}
 	m.Direct = 0
-	if m.Spent, m.Forwarded = typicalStages(writes[1]); writes[0] != nil {
+	m.Spent, m.Forwarded = typicalStages(writes[1])
+	if writes[0] != nil {
 		m.Spent, m.Direct = typicalStages(writes[0])
 	}
 }
@@ -199,7 +201,8 @@ func (m *Model) findSlowest(w *world.World, since sim.Time) {
 	}
 	m.Slowest, m.SlowestP50, m.Medians = "", 0, nil
 	for i, list := range took {
-		if order.Ascending(list); len(list) >= enough {
+		order.Ascending(list)
+		if len(list) >= enough {
 			m.Medians = append(m.Medians, Median{sim.Member(i + 1).String(), int64(list[len(list)/2])})
 		}
 	}

@@ -148,7 +148,8 @@ func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
 	}
 	room := 0
 	for left := box.H; room < len(m.Rows); room++ {
-		if left -= height + m.reasonHeight(m.Rows[len(m.Rows)-1-room], box.W); left < 0 && room >= 3 {
+		left -= height + m.reasonHeight(m.Rows[len(m.Rows)-1-room], box.W)
+		if left < 0 && room >= 3 {
 			break
 		}
 	}
@@ -202,7 +203,8 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	x += names + 12
 	c.Write(x, y, level.String(), mono.In(ink(level)))
 	reason := m.reasonHeight(row, box.W)
-	if x += 48; box.H-reason > 30 {
+	x += 48
+	if box.H-reason > 30 {
 		x, y = box.X+8, y+17
 	}
 	right := box.X + box.W - 8
@@ -213,7 +215,8 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	}
 	message := mono.Fit(m.withNames(row.Message), right-x)
 	c.Write(x, y, message, mono)
-	if x += mono.Width(message) + 14; reason > 0 {
+	x += mono.Width(message) + 14
+	if reason > 0 {
 		c.Paragraph(box.X+8, y+9, box.W-16, m.withNames(row.Detail), picture.Tick)
 	} else if right-x > 90 {
 		c.WriteIn(x, y, right-x, m.withNames(row.Detail), picture.Tick)

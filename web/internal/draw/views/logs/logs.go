@@ -182,7 +182,8 @@ func (m *Model) windowEnd(lines []place) int {
 		m.until = lines[to].At + 1
 		end = endAt(m.until)
 	}
-	if m.skip = 0; end == 0 {
+	m.skip = 0
+	if end == 0 {
 		m.until, end = 0, len(lines)
 	}
 	return end

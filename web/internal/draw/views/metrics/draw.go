@@ -135,7 +135,8 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
-		if at += 10; at > y.Start-8 {
+		at += 10
+		if at > y.Start-8 {
 			at -= 20
 		}
 		c.WriteIn(x.Start+4, at, x.End-x.Start, tr.T("alert threshold"),

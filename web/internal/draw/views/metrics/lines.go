@@ -123,7 +123,8 @@ func (m *Model) nameLines(c *picture.Canvas, chart *readings.Chart, x, y picture
 		var names []string
 		style := picture.Small
 		for _, host := range label.hosts {
-			if names = append(names, m.Hosts[host]); host == m.front(chart) {
+			names = append(names, m.Hosts[host])
+			if host == m.front(chart) {
 				style = style.In(color).Heavy()
 			}
 		}

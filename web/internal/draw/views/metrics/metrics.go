@@ -78,7 +78,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		hosts = inspect.Servers(w)
 	}
 	for i, h := range hosts {
-		if m.Hosts = append(m.Hosts, h.String()); h.IsMember() && w.Members()[i] == w.Leader() {
+		m.Hosts = append(m.Hosts, h.String())
+		if h.IsMember() && w.Members()[i] == w.Leader() {
 			m.Shown = i
 		}
 	}

@@ -58,7 +58,8 @@ func (u *user) staysSmall() {
 		}
 	}
 	for _, p := range panels.Pages() {
-		if show(wire.Panel, p.ID); u.frame.Content != nil {
+		show(wire.Panel, p.ID)
+		if u.frame.Content != nil {
 			check("the table "+p.ID, longest(p.Render(u.frame.Content, u.frame)), 2000)
 		}
 	}

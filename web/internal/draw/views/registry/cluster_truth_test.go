@@ -50,7 +50,8 @@ func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
 	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nput a 1\nrun 300ms")
 	named := 0
 	for range 40 {
-		if u.run("run 500us"); u.frame.Caption.From > 20 {
+		u.run("run 500us")
+		if u.frame.Caption.From > 20 {
 			named++
 			u.sees("The log is committed through entry 8,", "more are waiting")
 		}
@@ -104,7 +105,8 @@ func TestTheHeaderSaysWhetherReadsFailToo(t *testing.T) {
 	for fault, want := range map[string]string{"crash n2\ncrash n3": "Unavailable", "crash n1": "Unavailable",
 		"disk all stall": "Writes stalled"} {
 		u := open(t, "cluster")
-		if u.run("timeout n1\nrun 1s\n" + fault); header.Verdict(u.frame) != want {
+		u.run("timeout n1\nrun 1s\n" + fault)
+		if header.Verdict(u.frame) != want {
 			t.Errorf("after %q, the header says %s", fault, header.Verdict(u.frame))
 		}
 	}

@@ -75,7 +75,8 @@ func TestButtonsStayAndRepairAllRepairsEverything(t *testing.T) {
 		}
 		u.send(wire.Action{Kind: wire.Panel, Text: "cluster"})
 		u.click("Repair all")
-		if u.noErrors(); header.Verdict(u.frame) != "Healthy" || !u.draw(desktop).Controls[3].Disabled {
+		u.noErrors()
+		if header.Verdict(u.frame) != "Healthy" || !u.draw(desktop).Controls[3].Disabled {
 			t.Fatalf("something is still broken: %v", u.frame.Health)
 		}
 	}
@@ -105,7 +106,8 @@ func TestSlowHardwareIsNotHealthy(t *testing.T) {
 		"latency all 250ms": "Degraded", "latency all 1ms": "Healthy", "disk all stall": "Writes stalled",
 		"disk n3 stall": "Writes stalled"} {
 		u := openPage(t, "cluster")
-		if u.run(fault); header.Verdict(u.frame) != want {
+		u.run(fault)
+		if header.Verdict(u.frame) != want {
 			t.Errorf("after %s, the cluster is %s", fault, header.Verdict(u.frame))
 		}
 	}
@@ -115,7 +117,8 @@ func TestBackgroundWritesOutlastFaultsButNotRequests(t *testing.T) {
 	for command, loads := range map[string]int{"crash n1": 1, "put replicas 5": 0, "load off": 0, "load 100/s": 1,
 		"load 2/s --update image --client c2\nput replicas 5": 1} {
 		u := openPage(t, "cluster")
-		if u.run(command + "\nrun 1s"); len(u.frame.Loads) != loads || u.frame.Run.Example {
+		u.run(command + "\nrun 1s")
+		if len(u.frame.Loads) != loads || u.frame.Run.Example {
 			t.Errorf("after %q, the loads are %v", command, u.frame.Loads)
 		}
 	}
@@ -218,7 +221,8 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		u := openPage(t, "quorum")
 		u.run(c.script)
 		u.send(wire.Action{Kind: wire.Panel, Text: c.view})
-		if u.sees(c.says); strings.Contains(u.shown(), c.not) {
+		u.sees(c.says)
+		if strings.Contains(u.shown(), c.not) {
 			t.Errorf("%s says %q after %q", c.view, c.not, c.script)
 		}
 	}
@@ -254,10 +258,12 @@ func TestACanceledWatchResumesWithoutAGap(t *testing.T) {
 func TestAStaleMemberIsNotHealthy(t *testing.T) {
 	u := openPage(t, "cluster")
 	u.run("split n1 | n2,n3\nrun 4s")
-	if u.send(wire.Action{Kind: wire.Do, Text: "heal"}); header.Verdict(u.frame) != "Degraded" {
+	u.send(wire.Action{Kind: wire.Do, Text: "heal"})
+	if header.Verdict(u.frame) != "Degraded" {
 		t.Errorf("the cluster is %s before n1 has caught up", header.Verdict(u.frame))
 	}
-	if u.run("run 500ms"); header.Verdict(u.frame) != "Healthy" {
+	u.run("run 500ms")
+	if header.Verdict(u.frame) != "Healthy" {
 		t.Errorf("the cluster stays %s", header.Verdict(u.frame))
 	}
 }
@@ -271,7 +277,8 @@ func TestOneNodeCanLoseItsNetworkAlone(t *testing.T) {
 		if got := textOf(shapeOf(u.draw(desktop), "stage Kubelet")); !strings.Contains(got, "node2: ") {
 			t.Errorf("after %s, the stage says %s", fault, got)
 		}
-		if u.run("run 5s"); fault == "Cut off" {
+		u.run("run 5s")
+		if fault == "Cut off" {
 			u.sees("5 of 6 pods are running")
 		}
 		u.click("Repair all")
@@ -320,8 +327,10 @@ func TestABurstOfMessagesHasFewLabels(t *testing.T) {
 		if !tier.Full() && bursts >= 10 {
 			break
 		}
-		if u.run("run 200us"); len(u.frame.Messages) > 12 {
-			if bursts++; strings.Count(u.shown(), "append ") > 2 {
+		u.run("run 200us")
+		if len(u.frame.Messages) > 12 {
+			bursts++
+			if strings.Count(u.shown(), "append ") > 2 {
 				t.Fatalf("more than one append to each follower is labeled: %s", u.shown())
 			}
 		}
@@ -344,7 +353,8 @@ func TestAPodIsOnlyInEtcdUntilItsNodeCanKnowAboutIt(t *testing.T) {
 	u.run(action.KubernetesExample(3) + "\nrun 5s\ndisk n1 slow 200\nkubectl scale deployment web --replicas=5")
 	await := func(shown bool) {
 		for step := 0; strings.Contains(u.shown(), "only in etcd") != shown; step++ {
-			if u.run("run 20ms"); step == 500 {
+			u.run("run 20ms")
+			if step == 500 {
 				t.Fatal(u.shown())
 			}
 		}

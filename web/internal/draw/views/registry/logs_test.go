@@ -32,7 +32,8 @@ func TestTheLogIsFilteredByMemberAndScrolls(t *testing.T) {
 		t.Fatal("the first line is already in sight")
 	}
 	for i := 0; u.draw(desktop).Scroll.Up != nil; i++ {
-		if u.perform(u.draw(desktop).Scroll.Up); i > 200 {
+		u.perform(u.draw(desktop).Scroll.Up)
+		if i > 200 {
 			t.Fatal("scrolling does not end")
 		}
 	}
@@ -64,7 +65,8 @@ func TestTheLogOffersNoTimeTravelOnCall(t *testing.T) {
 	u.click("Stall a disk")
 	u.click("n1 warn: slow fdatasync")
 	u.frame.Lesson.OnCall = true
-	if u.sees("Close"); strings.Contains(u.shown(), "Go to when") {
+	u.sees("Close")
+	if strings.Contains(u.shown(), "Go to when") {
 		t.Error("the button is offered")
 	}
 }

@@ -35,7 +35,8 @@ func TestASlowDiskStaysTheWorst(t *testing.T) {
 			t.Errorf("the chart shows %s", shown)
 		}
 	}
-	if u.run("crash n2\nrun 2s"); strings.Contains(u.fsyncLabels(), "|n2: ") {
+	u.run("crash n2\nrun 2s")
+	if strings.Contains(u.fsyncLabels(), "|n2: ") {
 		t.Error("a member that is down has a value")
 	}
 }

@@ -37,7 +37,8 @@ type moment struct {
 // check fails unless a claim holds, and counts it under a name.
 func (m *moment) check(name string, holds bool, details ...any) {
 	m.t.Helper()
-	if m.met[name]++; !holds {
+	m.met[name]++
+	if !holds {
 		m.t.Fatalf("%s: %s is wrong: %v", m.where, name, details)
 	}
 }

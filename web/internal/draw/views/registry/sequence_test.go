@@ -47,7 +47,8 @@ func TestSequenceAgreesWithTheJournal(t *testing.T) {
 			from, _, to := pathOf(m.shape(id))
 			sender, receiver := boxOf(m.shape("lane", p.From), 1).X, boxOf(m.shape("lane", p.To), 1).X
 			m.check("arrow", from.Y >= last && to.Y >= from.Y && (to.X-from.X)*(receiver-sender) >= 0, id)
-			if last = from.Y; math.Abs(from.X-sender) < 9 && math.Abs(to.X-receiver) < 9 && p.Raft() != nil &&
+			last = from.Y
+			if math.Abs(from.X-sender) < 9 && math.Abs(to.X-receiver) < 9 && p.Raft() != nil &&
 				(p.Raft().Type == raft.MsgProp || p.Raft().Type == raft.MsgReadIndex) {
 				m.check("label", m.shape("label", id).ID != "", id)
 			}
@@ -107,10 +108,12 @@ func TestSequenceStepsThroughWritesAndKeepsOneThatIsInspected(t *testing.T) {
 	}
 	u.sees("sent to n2", "waits ", "committed", "n2 can apply it")
 	before := heading()
-	if u.click("forward"); heading() != before {
+	u.click("forward")
+	if heading() != before {
 		t.Errorf("a click on a message replaced %q with %q", before, heading())
 	}
-	if u.click("Earlier"); heading() == before || heading() == "" {
+	u.click("Earlier")
+	if heading() == before || heading() == "" {
 		t.Errorf("Earlier leads from %q to %q", before, heading())
 	}
 	u.click("Show all messages")

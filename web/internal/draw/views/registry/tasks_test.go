@@ -188,7 +188,8 @@ func TestSequenceScrollsFromEndToEnd(t *testing.T) {
 	u.run("run until leader\nload 20/s\nrun 3s\nload off\nrun 1s")
 	scroll := func(way func() action.Action) (steps int) {
 		for ; way() != nil; steps++ {
-			if u.perform(way()); steps > 1000 {
+			u.perform(way())
+			if steps > 1000 {
 				t.Fatal("scrolling does not end")
 			}
 		}
@@ -230,7 +231,8 @@ func TestOldPanelNamesOpenTheirViews(t *testing.T) {
 func TestSequenceHidesMessagesThatSayNothingNew(t *testing.T) {
 	u := open(t, "sequence")
 	u.run("config members=3 seed=1\nrun until leader\nrun 1s\nput color red\nrun 100ms")
-	if u.sees("append 9", "commit 9"); strings.Contains(u.shown(), "commit 8") {
+	u.sees("append 9", "commit 9")
+	if strings.Contains(u.shown(), "commit 8") {
 		t.Errorf("a repeated commit index is shown: %s", u.shown())
 	}
 	u.click("Show repeated messages")
@@ -311,7 +313,8 @@ func TestAStepThatLagsBehindThePodsSaysSo(t *testing.T) {
 			u.sees("More writes are unconfirmed.")
 		}
 	}
-	if u.run("run 10s"); !lagged || strings.Contains(u.shown(), "unconfirmed") {
+	u.run("run 10s")
+	if !lagged || strings.Contains(u.shown(), "unconfirmed") {
 		t.Errorf("lagged: %v; in the end: %s", lagged, u.shown())
 	}
 }
@@ -319,7 +322,8 @@ func TestAStepThatLagsBehindThePodsSaysSo(t *testing.T) {
 func TestKeysAreCountedWhenNoneIsListed(t *testing.T) {
 	u := open(t, "kubernetes")
 	u.run("run until leader\nput color red\nrun 1s\napiserver add --endpoint n2\ncrash a1\nrun 1s")
-	if u.sees("1 key"); strings.Contains(u.shown(), "more key") {
+	u.sees("1 key")
+	if strings.Contains(u.shown(), "more key") {
 		t.Errorf("no key is listed, but the view shows: %s", u.shown())
 	}
 }

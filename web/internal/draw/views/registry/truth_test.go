@@ -215,7 +215,8 @@ func TestMetricsLeadsWithTheWorstDisk(t *testing.T) {
 			for _, s := range source.Series(h, 0) {
 				if n := len(s.Points); s.Metric == metric && n > 0 && counts(s.Points[n-1].At, s.Points[n-1].Value) {
 					value := s.Points[n-1].Value
-					if worst = max(worst, value); strings.HasPrefix(chart, "|"+h.String()+": "+text.Span(value)+"|") {
+					worst = max(worst, value)
+					if strings.HasPrefix(chart, "|"+h.String()+": "+text.Span(value)+"|") {
 						shown = value
 					}
 					m.check("name", regexp.MustCompile(`\|all\||`+h.String()+`[ |]`).MatchString(chart), h, chart)

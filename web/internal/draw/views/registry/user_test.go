@@ -39,11 +39,14 @@ func (u *user) send(actions ...wire.Action) {
 		r, _ := u.engine.Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: !u.wholePage, Page: u.wholePage,
 			Actions: actions})
 		for _, line := range r.Lines {
-			if u.console = append(u.console, line.Text); line.Kind == wire.LineErr {
+			u.console = append(u.console, line.Text)
+			if line.Kind == wire.LineErr {
 				u.errors = append(u.errors, line.Text)
 			}
 		}
-		if u.frame, actions = r.Frame, nil; u.frame.Playback.Working == "" {
+		u.frame = r.Frame
+		actions = nil
+		if u.frame.Playback.Working == "" {
 			return
 		}
 	}

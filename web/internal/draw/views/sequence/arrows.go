@@ -171,13 +171,15 @@ func (s *sheet) placeOn(l *line, width float64, lastResort bool) (best scene.Rec
 		x := (l.from.X+l.to.X)/2 + slack*step/10
 		box, cost := scene.Rect{X: x - width/2, Y: l.at(x) - 7 - lift, W: width, H: 14}, 5*math.Abs(x-wanted)/l.width()
 		if !s.isFree(box) {
-			if cost += 100; !lastResort || lift > 0 || !s.isUnlabeled(box) {
+			cost += 100
+			if !lastResort || lift > 0 || !s.isUnlabeled(box) {
 				continue
 			}
 		}
 		for i := range s.lines {
 			if other := &s.lines[i]; other != l && other.crosses(box) {
-				if cost += 10; lift > 0 && other.Arrow != nil { // It would seem to name that arrow.
+				cost += 10
+				if lift > 0 && other.Arrow != nil { // It would seem to name that arrow.
 					cost = math.Inf(1)
 				}
 			}

@@ -76,9 +76,13 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.shownAt, m.Anchor = now, 0
 	}
 	m.CutOff = cutOffIn(r.World())
-	if lens.Trace != 0 || lens.Around != 0 {
+	followsWrite := lens.Trace == 0 && lens.Around == 0
+	if followsWrite {
+		m.One.update(r, lens)
+	} else {
 		m.One = followed{}
-	} else if m.One.update(r, lens); m.showsOne() {
+	}
+	if followsWrite && m.showsOne() {
 		m.Diagram = m.One.write.Diagram
 		m.Diagram.Now = int64(m.shownAt)
 		m.One.Inside = m.shownAt < m.One.op.Return

@@ -46,7 +46,8 @@ func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture
 			box, cost := scene.Rect{X: left, Y: y + shift - 7, W: width, H: 14}, math.Abs(shift)
 			for i := range s.lines {
 				if s.lines[i].crosses(box) {
-					if cost += 10; s.lines[i].Arrow != nil { // It would seem to name that arrow.
+					cost += 10
+					if s.lines[i].Arrow != nil { // It would seem to name that arrow.
 						cost += 100
 					}
 				}

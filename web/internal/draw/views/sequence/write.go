@@ -84,7 +84,9 @@ func (f *followed) update(r *run.Run, lens view.Lens) {
 	passed, later := now.Since(f.seen)
 	_, earlier := f.seen.Since(now)
 	rate := cmp.Or(lens.Pace.Rate, f.rate) // Pausing must not replace the write.
-	if f.seen, f.rate = now, lens.Pace.Rate; rate > 0 && later {
+	f.seen = now
+	f.rate = lens.Pace.Rate
+	if rate > 0 && later {
 		f.shownFor += passed * sim.Second / sim.Time(rate)
 	} else if passed != 0 {
 		f.shownFor = readingTime

@@ -19,7 +19,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	m.drawRow(c, c.Area.Y-8, tr.T("What the client was told"), atClient)
 	paint := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader}
 	panel(c, disk, tr.T("Disk"), tr.T("survives a power failure"), paint)
-	if paint.Stroke = picture.Edge; !m.up {
+	paint.Stroke = picture.Edge
+	if !m.up {
 		paint = picture.Paint{Stroke: picture.Bad, Dashed: true}
 	}
 	panel(c, memory, tr.T("Memory"), tr.T("needs power"), paint)
@@ -118,7 +119,8 @@ func (m *Model) drawRow(c *picture.Canvas, top float64, title string, at func(*w
 		}
 		value, style, y := readings.Value(w.Value), picture.Strong.In(x.ink).Centered(), box.Y+box.H/2
 		c.BeginAt(title+" "+strconv.Itoa(i), box.X, box.Y)
-		if c.Box(box, 7, x.paint); x.note != "" {
+		c.Box(box, 7, x.paint)
+		if x.note != "" {
 			c.WriteIn(box.X+box.W/2, y+9, box.W, x.note, picture.Small.In(x.ink).Centered())
 			y -= 8
 		}

@@ -44,7 +44,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	member, j := r.World().Members()[0], r.World().Journal()
 	*m = Model{up: member.Up(), saved: member.Directory().ConsistentIndex(), writes: latestWrites(r.World(), member)}
 	m.unstarted = !r.World().Appeared(sim.Member(1))
-	if m.synced, _ = member.Directory().WAL().Synced(); m.up {
+	m.synced, _ = member.Directory().WAL().Synced()
+	if m.up {
 		m.applied = member.Applied()
 	}
 	var saved raft.Index

@@ -60,7 +60,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 		l, band := &m.lanes[i], s.bands[i]
 		c.Begin("lane " + strconv.Itoa(i))
 		c.WriteIn(c.Area.X, band.Y+band.H/2, gutter-6, s.name(l), label)
-		switch c.Text += " " + s.name(l) + ":"; l.kind {
+		c.Text += " " + s.name(l) + ":"
+		switch l.kind {
 		case leaseLane:
 			s.drawLease(l, band)
 		case heartbeatLane:
@@ -210,7 +211,8 @@ func (s *sheet) ends(k *card) (from, to scene.Point) {
 	own := s.bands[k.lane]
 	from = scene.Point{X: s.x(k.Call), Y: own.Y + own.H/2}
 	if own.H == bandHeight { // The band has a text of its own.
-		if from.Y = own.Y; k.box.Y > own.Y {
+		from.Y = own.Y
+		if k.box.Y > own.Y {
 			from.Y += own.H
 		}
 	}
@@ -219,7 +221,8 @@ func (s *sheet) ends(k *card) (from, to scene.Point) {
 		return l.key != "" && (k.key == "" || l.key == k.key) && (l.kind == keyLane || l.host == k.Endpoint)
 	})
 	if i >= 0 && k.Outcome == client.Acknowledged && k.Return <= s.now && !k.rejected() {
-		if to.Y = s.bands[i].Y; i < k.lane {
+		to.Y = s.bands[i].Y
+		if i < k.lane {
 			to.Y += s.bands[i].H
 		}
 	}

@@ -62,7 +62,8 @@ func (s *sheet) drawCheck(legend *picture.Legend) {
 			words = tr.T("%s waits for a quorum to confirm the read", c.by)
 		}
 		x, y := s.explain(legend, words, picture.Ink)
-		if s.Line(x-6, y, x+6, y, paint); c.failed && c.to <= s.now {
+		s.Line(x-6, y, x+6, y, paint)
+		if c.failed && c.to <= s.now {
 			s.Cross(s.x(c.to), below)
 			s.Cross(s.explain(legend, tr.T("%s answers “%s”; the client retries", c.by, "leader changed"), picture.Bad))
 		}

@@ -236,7 +236,8 @@ func (s *sheet) drawLease(l *lane, band scene.Rect) {
 			expiry, s.Text = 0, s.Text+" "+word+";"
 		}
 	}
-	if s.Lines(picture.Paint{Fill: picture.History, Stroke: picture.Data}, outline); len(outline) > 0 {
+	s.Lines(picture.Paint{Fill: picture.History, Stroke: picture.Data}, outline)
+	if len(outline) > 0 {
 		s.WriteFirst(outline[0].X+4, floor-9, outline[len(outline)-1].X-outline[0].X-8, picture.Small.In(picture.Ink),
 			tr.T("time left"))
 	}

@@ -79,7 +79,8 @@ func (m *Model) Configure(option string) bool {
 		}
 	case symptomLanes[name] != 0:
 		member, word, _ := strings.Cut(key, ":")
-		if n = inspect.MemberNumber(member); n == 0 || word != "" && name != "log" {
+		n = inspect.MemberNumber(member)
+		if n == 0 || word != "" && name != "log" {
 			return false
 		}
 		s = subject{kind: symptomLanes[name], host: sim.Member(n), word: word}
@@ -101,7 +102,8 @@ func (m *Model) Configure(option string) bool {
 
 // Project implements viewdef.Model. It records up to the run's end, so that the layout holds still during a replay.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
-	if m.now = r.World().Now(); m.recording == nil || !m.leadsTo(r.Head()) {
+	m.now = r.World().Now()
+	if m.recording == nil || !m.leadsTo(r.Head()) {
 		m.recording = record(r.Head(), lens.Around, m.lanesOf(r.Head()))
 	}
 	end := r.Head().Now()

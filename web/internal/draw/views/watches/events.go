@@ -24,7 +24,8 @@ func (m *Model) cardLines(h *chart, e inspect.Event) (title, what string) {
 		}
 		return source + " → " + e.Type, e.Key + ", " + tr.T("rev %d", e.Revision)
 	}
-	if what = e.Key; e.Value != "" {
+	what = e.Key
+	if e.Value != "" {
 		what += "=" + e.Value
 	}
 	return tr.T("%s · rev %d", e.Type, e.Revision), what
@@ -77,7 +78,8 @@ func (m *Model) drawEvents(h *chart) float64 {
 	for _, e := range slices.Backward(m.Events[max(len(m.Events)-fit, 0):]) {
 		card := scene.Rect{X: limit - width, Y: top, W: width - 8, H: 44}
 		if x := h.axis.At(e.Revision); !h.stacked {
-			if card.X = min(card.X, x-card.W/2); e.Revision < h.axis.Low || card.X < left-100 {
+			card.X = min(card.X, x-card.W/2)
+			if e.Revision < h.axis.Low || card.X < left-100 {
 				break
 			}
 			h.BeginAt("tie "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)

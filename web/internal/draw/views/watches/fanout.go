@@ -67,7 +67,8 @@ func (f *fanout) Draw(c *picture.Canvas) {
 	source, purple := etcd, picture.Strong.In(picture.Watch)
 	c.Begin("etcd")
 	c.Member(etcd.X-radius, y, radius, "etcd", wire.RoleFollower)
-	if box.Y = y - box.H/2; f.server != "" {
+	box.Y = y - box.H/2
+	if f.server != "" {
 		source.X, copies = box.X+box.W, 1
 		c.Begin("server")
 		c.Line(etcd.X, y, box.X, y, picture.Paint{Stroke: picture.Watch, Width: 2})
@@ -98,7 +99,8 @@ func (f *fanout) drawCrowd(c *picture.Canvas, source scene.Point, box scene.Rect
 	var lines, dots [][]scene.Point
 	for i := range n {
 		at := scene.Point{X: left + pitch*float64(i%columns), Y: top + pitch*float64(i/columns)}
-		if dots = append(dots, []scene.Point{at, at}); i%columns == 0 {
+		dots = append(dots, []scene.Point{at, at})
+		if i%columns == 0 {
 			var line []scene.Point
 			for step := range 17 {
 				line = append(line, along(source, at, float64(step)/16))

@@ -238,7 +238,8 @@ func place(x *inspect.Watcher, w *world.World, client, server sim.Host, c *cache
 	}
 	var known bool
 	x.Missing, known = c.Behind(x.Seen)
-	if x.Gone = !known; known && x.Missing == 0 && x.Link <= inspect.Slow {
+	x.Gone = !known
+	if known && x.Missing == 0 && x.Link <= inspect.Slow {
 		x.Seen = max(x.Seen, c.Version())
 	}
 }

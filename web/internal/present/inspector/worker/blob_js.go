@@ -42,7 +42,8 @@ func (b *blob) ReadAt(p []byte, offset int64) (int, error) {
 			end = b.size
 		}
 		b.closeStream()
-		if b.stream = openStream(b.value, offset, end); b.stream == nil {
+		b.stream = openStream(b.value, offset, end)
+		if b.stream == nil {
 			return b.readOnce(p, offset)
 		}
 	}
@@ -66,7 +67,8 @@ func (b *blob) readOnce(p []byte, offset int64) (n int, err error) {
 	}()
 	part := b.value.Call("slice", offset, offset+int64(len(p)))
 	buffer := js.Global().Get("FileReaderSync").New().Call("readAsArrayBuffer", part)
-	if n = js.CopyBytesToGo(p, js.Global().Get("Uint8Array").New(buffer)); n < len(p) {
+	n = js.CopyBytesToGo(p, js.Global().Get("Uint8Array").New(buffer))
+	if n < len(p) {
 		err = io.EOF
 	}
 	release(buffer)
@@ -111,7 +113,8 @@ type blobWriter struct {
 }
 
 func (w *blobWriter) Write(p []byte) (int, error) {
-	if w.pending = append(w.pending, p...); len(w.pending) >= chunkBytes {
+	w.pending = append(w.pending, p...)
+	if len(w.pending) >= chunkBytes {
 		w.flush()
 	}
 	return len(p), nil

@@ -36,7 +36,8 @@ func (s *stream) readAt(p []byte, offset int64) error {
 			view := js.Global().Get("Uint8Array").New(streamBuffer, 0, min(end-s.offset, bufferBytes))
 			s.reader.Call("read", view).Call("then", settle, settle)
 			chunk := (<-settled).Get("value")
-			if streamBuffer = js.Undefined(); chunk.IsUndefined() || chunk.Length() == 0 {
+			streamBuffer = js.Undefined()
+			if chunk.IsUndefined() || chunk.Length() == 0 {
 				return errUnreadable
 			} else if s.offset >= offset {
 				js.CopyBytesToGo(p[s.offset-offset:], chunk)

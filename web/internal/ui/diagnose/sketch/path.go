@@ -153,7 +153,8 @@ func (s *sketch) disk(from, x, half float64) {
 	default:
 	}
 	s.cylinder(x, half, paint)
-	if s.Write(x, belowY, tr.T("disk"), picture.Note.Centered()); s.fault.mark == diskLost {
+	s.Write(x, belowY, tr.T("disk"), picture.Note.Centered())
+	if s.fault.mark == diskLost {
 		s.Cross(x, pathY+6)
 	}
 	if s.fault.mark >= diskSlow {

@@ -26,7 +26,8 @@ func (s *sketch) seats() (list []seat) {
 	}
 	affected := max(1, len(named))
 	if id == diagnose.QuorumLost {
-		if affected = max(len(named), (size+1)/2); !s.finding.NamesTheDown() {
+		affected = max(len(named), (size+1)/2)
+		if !s.finding.NamesTheDown() {
 			named, affected = nil, (size+1)/2
 		}
 	}
@@ -48,7 +49,8 @@ func (s *sketch) seats() (list []seat) {
 		if i >= rest {
 			names, n = named, i-rest
 		}
-		if list = append(list, seat{affected: i >= rest}); n < len(names) {
+		list = append(list, seat{affected: i >= rest})
+		if n < len(names) {
 			list[i].name = names[n]
 		}
 	}
@@ -92,7 +94,8 @@ func ring(s *sketch) {
 func place(seats []seat, center, reach scene.Point) {
 	for i := range seats {
 		sin, cos := math.Sincos(math.Pi * float64(2*i+1) / float64(len(seats)))
-		if seats[i].at = center; len(seats) > 1 {
+		seats[i].at = center
+		if len(seats) > 1 {
 			seats[i].at = scene.Point{X: center.X - reach.X*cos, Y: center.Y - reach.Y*sin}
 		}
 	}

@@ -35,7 +35,8 @@ func TestEveryCauseHasAPictureOfItsOwn(t *testing.T) {
 				if seen[svg] != "" && size > 2 || strings.Contains(svg, "NaN") {
 					t.Errorf("with %d members, %s is broken or looks like %s", size, c.ID, seen[svg])
 				}
-				if seen[svg] = c.ID; *directory != "" {
+				seen[svg] = c.ID
+				if *directory != "" {
 					name := filepath.Join(*directory, fmt.Sprintf("%v-%d-%s.svg", width, size, c.ID))
 					if err := os.WriteFile(name, []byte(svg), 0o600); err != nil {
 						t.Fatal(err)
