@@ -6,17 +6,16 @@ import (
 	"github.com/etcdscope/etcdscope/core/executor"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/steps"
 )
 
 // Performance is a step that is being run.
 type Performance struct {
 	Given []Given
 
-	taking   *Taking
-	step     *Scene
-	run      executor.Run
-	executor *executor.Executor
-	rest     []script.Statement
+	taking *Taking
+	run    executor.Run
+	runner *steps.Runner
 }
 
 // Given is a command that a step has given.
@@ -34,53 +33,51 @@ func (t *Taking) Perform(r executor.Run, step int) *Performance {
 }
 
 func (t *Taking) perform(r executor.Run, s *Scene) *Performance {
-	return &Performance{taking: t, step: s, run: r, executor: executor.New(r), rest: s.Script}
+	return &Performance{taking: t, run: r, runner: steps.New(r, s.lines())}
+}
+
+// lines compiles a step. No command plays out by itself, because a lesson says with run lines when time passes.
+func (s *Scene) lines() []steps.Line {
+	lines := steps.Of(s.Script)
+	written := s.Commands
+	for i, statement := range s.Script {
+		if _, isCommand := statement.(script.Do); isCommand && len(written) > 0 {
+			lines[i].Text = written[0]
+			written = written[1:]
+		}
+	}
+	return lines
 }
 
 // Continue goes on for some turns, while the lesson watches. It reports whether the step has ended.
 func (p *Performance) Continue(turns int) (ended bool) {
 	for ; turns > 0; turns-- {
-		ended = p.executor.Continue(1)
+		ended = p.runner.Continue(1)
 		p.taking.Watch(p.run)
 		if !ended {
 			continue
 		}
-		if len(p.rest) == 0 {
+		if p.runner.Left() == 0 {
 			return true
 		}
-		c := p.run.World().Console()
-		g := Given{At: p.run.World().Now(), ID: c.Commands() + 1, Printed: c.Printed().Len()}
-		given := len(p.run.World().Commanded())
-		p.executor.Begin(p.rest[0])
-		if _, is := p.rest[0].(script.Do); is {
-			g.Text = p.step.Commands[len(p.Given)]
-			if p.run.World().Console().Commands() < g.ID {
-				g.ID = 0
-			}
-			if checks := p.Checks(); len(p.run.World().Commanded()) == given && len(checks) > 0 {
-				g.Refused = checks[len(checks)-1].Seen
-			}
-			p.Given = append(p.Given, g)
+		if g := p.runner.Next(); g != nil {
+			p.Given = append(p.Given, Given(*g))
 		}
-		p.rest = p.rest[1:]
 	}
 	return false
 }
 
 // Checks returns what has come of the step's expectations.
-func (p *Performance) Checks() []executor.Check { return p.executor.Checks() }
+func (p *Performance) Checks() []executor.Check { return p.runner.Checks() }
 
 // Output returns the lines that a command has printed so far, without the JSON warnings of etcd's client library.
 func (p *Performance) Output(g Given) (lines []string) {
-	all := p.run.World().Console().Printed()
-	for i := max(g.Printed, all.First()); g.ID != 0 && i < all.Len(); i++ {
-		if printed := all.Ref(i); printed.ID == g.ID {
-			stdout, stderr, _ := printed.Text()
-			for line := range strings.Lines(stdout + stderr) {
-				line = strings.TrimRight(line, "\n ")
-				if line != "" && !strings.HasPrefix(line, `{"level":`) {
-					lines = append(lines, line)
-				}
+	for printed := range steps.Given(g).Output(p.run.World()) {
+		stdout, stderr, _ := printed.Text()
+		for line := range strings.Lines(stdout + stderr) {
+			line = strings.TrimRight(line, "\n ")
+			if line != "" && !strings.HasPrefix(line, `{"level":`) {
+				lines = append(lines, line)
 			}
 		}
 	}
@@ -89,14 +86,11 @@ func (p *Performance) Output(g Given) (lines []string) {
 
 // Outcome reports whether a command has ended, and whether it has failed. An error counts even after "|| true".
 func (p *Performance) Outcome(g Given) (ended, failed bool) {
-	all := p.run.World().Console().Printed()
-	for i := max(g.Printed, all.First()); g.ID != 0 && i < all.Len(); i++ {
-		if printed := all.Ref(i); printed.ID == g.ID {
-			_, stderr, exit := printed.Text()
-			line, _ := printed.Command.(script.Shell)
-			ended = ended || printed.Done
-			failed = failed || exit != 0 || stderr != "" && strings.HasSuffix(line.Text, " || true")
-		}
+	for printed := range steps.Given(g).Output(p.run.World()) {
+		_, stderr, exit := printed.Text()
+		line, _ := printed.Command.(script.Shell)
+		ended = ended || printed.Done
+		failed = failed || exit != 0 || stderr != "" && strings.HasSuffix(line.Text, " || true")
 	}
 	return ended, failed
 }

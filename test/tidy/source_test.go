@@ -116,7 +116,8 @@ var typed = sync.OnceValues(func() ([]*room, error) {
 		return nil, err
 	}
 	list = slices.DeleteFunc(slices.Clone(list), func(r *room) bool {
-		return !strings.HasPrefix(r.path, "core/") || len(r.sources()) == 0
+		isCore := strings.HasPrefix(r.path, "core/") || r.path == "internal/steps"
+		return !isCore || len(r.sources()) == 0
 	})
 	for _, r := range list {
 		if err := r.check(imports); err != nil {

@@ -111,14 +111,10 @@ func (e *Engine) click(a wire.Action, r *wire.Reply) {
 	stays := true
 	switch t := e.learns.Taken; {
 	case e.walkthrough != nil && !e.inWhatIf():
-		e.walkthrough.Click(forward, e.byBeat)
+		e.walkthrough.Stepper.Click(forward, e.byBeat) // No other lesson follows it.
 	case e.directed != nil && !e.inWhatIf():
 		page := t.Page
-		if forward {
-			stays = e.directed.Next(e.presenting)
-		} else {
-			stays = e.directed.Back()
-		}
+		stays = e.directed.Click(forward, e.presenting)
 		e.resetControls(page)
 	case t != nil && e.directed == nil:
 		stays = e.clickInOpenLesson(forward)

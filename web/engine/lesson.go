@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/steps"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -26,13 +27,13 @@ const logPanel = "log"
 // learning is the lessons, and how the one that is taken comes to where it is shown.
 type learning struct {
 	view.Course
-	asked    wire.Lesson // the lesson that was wanted last
-	next     *view.Taken // the one that is being prepared
-	executor *executor.Executor
-	script   []script.Statement // that is still to be carried out for that
-	rest     int                // how much of it lies behind the lesson's start
-	began    sim.Time           // when the start was over
-	commands uint64             // the number of its last command
+	asked    wire.Lesson        // the lesson that was wanted last
+	next     *view.Taken        // the one that is being prepared
+	script   []script.Statement // that has to be carried out for that
+	runner   *steps.Runner
+	rest     int      // how much of it lies behind the lesson's start
+	began    sim.Time // when the start was over
+	commands uint64   // the number of its last command
 	shift    shift
 }
 
@@ -73,30 +74,30 @@ func preparation(asked *wire.Lesson, shown bool, chosen controls.Set) (l learnin
 
 // begin begins to prepare a lesson that has been read, on a run of its own.
 func (l *learning) begin(next learning, r *run.Run) {
-	next.Course, next.executor = l.Course, executor.New(r)
+	next.Course = l.Course
+	next.runner = steps.New(r, steps.Of(next.script))
 	*l = next
 }
 
 // prepare goes on with what comes before the lesson is shown, for some turns. It reports whether all is done: then the
 // lesson is taken.
 func (l *learning) prepare(r *run.Run) bool {
-	if !l.executor.Continue(player.Portion) {
+	if !l.runner.Continue(player.Portion) {
 		return false
 	}
-	if len(l.script) == l.rest {
+	if l.runner.Left() == l.rest {
 		l.began, l.commands = r.World().Now(), r.World().Console().Commands()
 	}
-	if len(l.script) == 0 {
+	if l.runner.Left() == 0 {
 		l.next.Given = slices.Clone(r.World().Commanded())
 		l.next.StartCommands = len(l.next.Given)
 		if d := l.next.File().Drill; d != nil {
 			l.shift.ledger = d.Ledger(r.World())
 		}
-		l.Taken, l.next, l.executor = l.next, nil, nil
+		l.Taken, l.next, l.runner = l.next, nil, nil
 		return true
 	}
-	l.executor.Begin(l.script[0])
-	l.script = l.script[1:]
+	l.runner.Next()
 	return false
 }
 

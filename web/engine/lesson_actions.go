@@ -58,9 +58,8 @@ func (e *Engine) showLesson() {
 	l := &e.learns
 	e.events.Choose(e.events.Filter, e.events.Find) // What is listed already does not say which commands it gave.
 	if l.Taken.File().Directed() {
-		e.directed = &steplesson.Lesson{Player: e.play, Course: &l.Course,
-			Print: func(kind wire.LineKind, text string) { e.printf(kind, "%s", text) }}
-		e.directed.Open(l.asked.Page)
+		toConsole := func(kind wire.LineKind, text string) { e.printf(kind, "%s", text) }
+		e.directed = steplesson.Open(e.play, &l.Course, l.asked.Page, toConsole)
 		return
 	}
 	e.play.Watcher = l

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/steps"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -17,13 +18,12 @@ const solverTurns = 1 << 20
 // solver finds a lesson's right option for a teacher's poll. Lessons don't store their answers, so it takes the lesson
 // by its solution, on a world of its own.
 type solver struct {
-	of       *lesson.File // the open lesson, whose controls may have been moved
-	taking   *lesson.Taking
-	run      executor.Run
-	executor *executor.Executor
-	rest     []script.Statement
-	watched  int // how many statements at the end come after the lesson's start
-	turns    int
+	of      *lesson.File // the open lesson, whose controls may have been moved
+	taking  *lesson.Taking
+	run     executor.Run
+	runner  *steps.Runner
+	watched int // how many statements at the end come after the lesson's start
+	turns   int
 }
 
 // solve works on the open lesson's right option for one budget.
@@ -66,25 +66,24 @@ func newSolver(asked *wire.Lesson, open *lesson.File) *solver {
 		return nil
 	}
 	f, run := l.next.File(), executor.OnWorld(w)
-	return &solver{of: open, taking: lesson.Take(f), run: run, executor: executor.New(run),
-		rest:    slices.Concat(f.Start, f.Solution, []script.Statement{script.Run{For: f.Goal.Within}}),
+	all := slices.Concat(f.Start, f.Solution, []script.Statement{script.Run{For: f.Goal.Within}})
+	return &solver{of: open, taking: lesson.Take(f), run: run, runner: steps.New(run, steps.Of(all)),
 		watched: len(f.Solution) + 1}
 }
 
 // work does a portion of turns, and reports whether there is nothing left to do.
 func (s *solver) work() (done bool) {
 	for range player.Portion {
-		ended := s.executor.Continue(1)
+		ended := s.runner.Continue(1)
 		s.turns++
-		if len(s.rest) < s.watched {
+		if s.runner.Left() < s.watched {
 			s.taking.Watch(s.run)
 		}
-		if s.taking.Done() || s.turns > solverTurns || ended && len(s.rest) == 0 {
+		if s.taking.Done() || s.turns > solverTurns || ended && s.runner.Left() == 0 {
 			return true
 		}
 		if ended {
-			s.executor.Begin(s.rest[0])
-			s.rest = s.rest[1:]
+			s.runner.Next()
 		}
 	}
 	return false

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	_ "github.com/etcdscope/etcdscope/web/figure" // It provides slideshow.Load.
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/inspect"
@@ -18,19 +17,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// builtIn are the controls that need no script.
-var builtIn = []string{"put", "get", "del", "compact", "defrag", "crash", "partition", "load", "play", "console",
-	"back", "scrub", "repeat", "rerun", "commands", "autoplay"}
-
-func (f *Figure) has(control string) bool { return slices.Contains(f.controls, control) }
-
 // plays reports whether a control is a Play button.
 func plays(control string) bool { return control == "play" || control == "repeat" }
-
-// offersBack reports whether the figure has a Back button, as every one with steps does.
-func (f *Figure) offersBack() bool {
-	return f.has("back") || slices.ContainsFunc(f.program.buttons, func(s section) bool { return s.kind == "step" })
-}
 
 // button is one of the buttons below the picture.
 type button struct {
@@ -43,7 +31,7 @@ type button struct {
 
 // buttons returns the built-in buttons, and then the script's.
 func (f *Figure) buttons(frame *wire.Frame) (list []button) {
-	for _, name := range f.controls {
+	for _, name := range f.script.Controls {
 		if b := f.builtInButton(name, frame); b.label != "" {
 			b.id, b.disabled = name, b.script == "" && !plays(name)
 			list = append(list, b)
@@ -51,13 +39,13 @@ func (f *Figure) buttons(frame *wire.Frame) (list []button) {
 	}
 	steps := 0
 	afterQuestion := false // whose answer a label could give away
-	for i, s := range f.program.buttons {
-		b := button{id: strconv.Itoa(i), label: f.program.variables.Expand(s.label)}
-		if s.kind == "step" {
+	for i, s := range f.script.Program.Buttons {
+		b := button{id: strconv.Itoa(i), label: f.script.Program.Variables.Expand(s.Label)}
+		if s.Kind == "step" {
 			steps++
-			b.step, b.disabled = steps, steps != f.steps+1
+			b.step, b.disabled = steps, steps != f.script.Steps+1
 			b.concealed = afterQuestion && !f.drafted
-			afterQuestion = afterQuestion || steps > f.steps && (s.asks() || f.openQuestion() != nil)
+			afterQuestion = afterQuestion || steps > f.script.Steps && (s.Asks() || f.script.OpenQuestion() != nil)
 		}
 		list = append(list, b)
 	}
@@ -69,7 +57,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 	switch name {
 	case "compact":
 		b.label = tr.T("Compact all")
-		if m := f.play.Run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
+		if m := f.script.Player.Run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
 			b.script = "compaction " + strconv.FormatInt(m.Store().Revision(), 10)
 		}
 	case "defrag":
@@ -84,7 +72,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 				b.label, b.script = tr.T("Restart %s", m.Name), "restart "+m.Name
 			}
 		}
-		if f.play.View != nil && f.play.View.ID == "quorum" { // There, the members are the buttons.
+		if f.script.Player.View != nil && f.script.Player.View.ID == "quorum" { // There, the members are the buttons.
 			b.label = ""
 		}
 	case "partition":
@@ -113,48 +101,31 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 
 // press begins what a button does.
 func (f *Figure) press(id string) error {
-	if id == "repeat" && f.has(id) {
+	if id == "repeat" && f.script.Has(id) {
 		return f.setPlaying(!f.playing())
 	}
-	f.play.Skip() // The button was offered for the result.
-	for _, b := range f.buttons(f.play.Frame(&view.Lens{})) {
+	f.script.Player.Skip() // The button was offered for the result.
+	for _, b := range f.buttons(f.script.Player.Frame(&view.Lens{})) {
 		switch i, err := strconv.Atoi(id); {
 		case b.id != id || b.disabled:
 		case err == nil:
-			return f.pressSection(i)
+			return f.script.PressSection(i)
 		case id == "play":
 			return f.setPlaying(!f.playing())
 		default:
-			return f.typed(f.withEndpoints(b.script))
+			return f.typed(f.withEndpoints(b.script), true)
 		}
 	}
 	return f.pressOption(id)
 }
 
-func (f *Figure) pressSection(n int) error {
-	list, err := f.program.compile(f.program.buttons[n].lines, f.play.Run.World().Aliases())
-	if err != nil {
-		return err
+// typed begins a reader's commands.
+func (f *Figure) typed(text string, playsOut bool) error {
+	if f.drafted {
+		f.captured = text
+		return nil
 	}
-	return f.performSection(n, list)
-}
-
-func (f *Figure) performSection(n int, list []instruction) error {
-	s := &f.program.buttons[n]
-	f.perform(list)
-	f.extendTrail(n)
-	f.task.section = s
-	f.task.scripted = true
-	f.ask(n)
-
-	f.pressed++
-	if f.pressed != n+1 {
-		f.pressed = -1
-	}
-	if s.kind == "step" {
-		f.steps++
-	}
-	return f.turnTo(s.source.Value(walkthrough.View))
+	return f.script.Type(text, playsOut)
 }
 
 // request begins a put, get or del with the text in the key and value fields.
@@ -169,18 +140,18 @@ func (f *Figure) request(verb, key, value string) error {
 		return &Mistake{Text: tr.Error(err)}
 	}
 	if f.drafted {
-		return f.typed(c.String())
+		return f.typed(c.String(), true)
 	}
-	f.perform([]instruction{{line: line{text: c.String()}, statement: script.Do{Command: c}}})
+	f.script.Give(c)
 	return nil
 }
 
 // withEndpoints sends a control's requests to a running member, wherever it listens.
 func (f *Figure) withEndpoints(commands string) string {
-	if f.play.Run.Config().Hosts == "" {
+	if f.script.Player.Run.Config().Hosts == "" {
 		return commands
 	}
-	return intent.WithEndpoints(commands, f.play.Frame(&view.Lens{}))
+	return intent.WithEndpoints(commands, f.script.Player.Frame(&view.Lens{}))
 }
 
 // spots returns the parts of a picture that can be clicked: its members, if the crash control was asked for.
@@ -188,10 +159,10 @@ func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 	switch {
 	case f.drafted:
 		return f.draftSpots(c)
-	case f.play.View.ID == "certificates": // Its spots only choose what is shown.
+	case f.script.Player.View.ID == "certificates": // Its spots only choose what is shown.
 		return c.Spots
-	case !f.has("crash"):
-	case f.play.View.ID == "quorum":
+	case !f.script.Has("crash"):
+	case f.script.Player.View.ID == "quorum":
 		return c.Spots
 	case c.Network != nil:
 		for _, m := range c.Frame.Members {
@@ -212,17 +183,13 @@ func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 func (f *Figure) act(a wire.Action) error {
 	switch a.Kind {
 	case wire.Do:
-		err := f.typed(a.Text)
-		if err == nil {
-			f.task.hurried = a.Then == wire.Stay
-		}
-		return err
+		return f.typed(a.Text, a.Then != wire.Stay)
 	case wire.Play, wire.Pause:
 		return f.setPlaying(a.Kind == wire.Play)
 	case wire.Press:
 		return f.press(a.Text)
 	case wire.Goto:
-		return f.goTo(int(a.N))
+		return f.script.GoTo(int(a.N))
 	case wire.Spot:
 		if i := slices.IndexFunc(f.drawn.Spots, func(s picture.Spot) bool { return s.ID == a.Text }); i >= 0 {
 			return f.obey(f.drawn.Spots[i].Action)
@@ -230,19 +197,19 @@ func (f *Figure) act(a wire.Action) error {
 	case wire.Drag, wire.Drop:
 		return f.moveHandle(int(a.N), a.Kind == wire.Drop)
 	case wire.Panel:
-		if err := f.show(a.Text); err != nil || !f.sweeps() {
+		if err := f.script.Show(a.Text); err != nil || !f.script.Sweeps() {
 			return err
 		}
-		return f.start()
+		return f.script.Start()
 	case wire.Open:
-		return f.open(a.Text)
+		return f.script.Open(a.Text)
 	case wire.Step:
 		for range max(a.N, -a.N) {
-			_ = errors.Join(f.play.Act(a), f.finish()) // A move cannot fail.
+			_ = errors.Join(f.script.Player.Act(a), f.script.Finish()) // A move cannot fail.
 		}
-		return f.play.Act(wire.Action{Kind: wire.Pause})
+		return f.script.Player.Act(wire.Action{Kind: wire.Pause})
 	}
-	return f.play.Act(a)
+	return f.script.Player.Act(a)
 }
 
 func (f *Figure) moveHandle(stop int, drop bool) error {
@@ -262,10 +229,10 @@ func (f *Figure) moveHandle(stop int, drop bool) error {
 func (f *Figure) obey(a action.Action) error {
 	switch a := a.(type) {
 	case action.Run:
-		return f.typed(f.withEndpoints(a.Script))
+		return f.typed(f.withEndpoints(a.Script), true)
 	case action.Adjust:
-		f.caption = ""
-		return f.play.Act(wire.Action{Kind: wire.Adjust, Setting: a.Setting, N: a.Number, Text: a.Text})
+		f.script.Caption = ""
+		return f.script.Player.Act(wire.Action{Kind: wire.Adjust, Setting: a.Setting, N: a.Number, Text: a.Text})
 	}
 	return nil
 }

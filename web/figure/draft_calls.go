@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/present/editor"
 	"github.com/etcdscope/etcdscope/web/view"
 )
@@ -21,7 +22,7 @@ type desk struct {
 
 func (c call) newDraft() *draft {
 	if c.sessions.cache == nil {
-		c.sessions.cache = statementCache{}
+		c.sessions.cache = figurescript.Cache{}
 	}
 	d := newDraft()
 	d.cache = c.sessions.cache
@@ -30,7 +31,7 @@ func (c call) newDraft() *draft {
 
 // desk brings a draft up to date with the call's script, and with its choices, such as "size=2 wait=0".
 func (c call) desk() (*desk, error) {
-	text, err := decode(c.text("script"))
+	text, err := figurescript.Decode(c.text("script"))
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +63,7 @@ func (c call) shownDesk() (*desk, error) {
 	if d == nil || d.mistakeIn(0) != nil || len(d.taken) == 0 {
 		return nil, &Mistake{Text: tr.T("Fix the mistake in Start first.")}
 	}
-	d.figure.play.Skip()
+	d.figure.script.Player.Skip()
 	return d, nil
 }
 
@@ -108,9 +109,9 @@ func draftMenu(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	play := d.figure.play
+	play := d.figure.script.Player
 	moment := editor.Moment{Run: play.Run, Frame: play.Frame(&view.Lens{}), Document: d.document,
-		Step: d.section(len(d.taken) - 1).source, View: d.figure.view, Upcoming: play.UpcomingStops}
+		Step: d.section(len(d.taken) - 1).Source, View: d.figure.script.View, Upcoming: play.UpcomingStops}
 	_, moment.Stops = play.StepStory()
 	moment.Frame.View, _ = walkthrough.FirstWord(moment.View)
 
@@ -127,8 +128,8 @@ func draftMenu(c call) (any, error) {
 }
 
 func completeLine(c call) (any, error) {
-	vocabulary := editor.Vocabulary{Views: Views(), Controls: builtIn}
-	if d := c.sessions.desks[c.id]; d != nil && d.figure.play.Run != nil {
+	vocabulary := editor.Vocabulary{Views: Views(), Controls: figurescript.BuiltIn}
+	if d := c.sessions.desks[c.id]; d != nil && d.figure.script.Player.Run != nil {
 		vocabulary.Names = cmdtext.Names(d.figure.World())
 		for _, l := range d.document.Sliders() {
 			vocabulary.Sliders = append(vocabulary.Sliders, l.Name())
@@ -136,7 +137,7 @@ func completeLine(c call) (any, error) {
 	}
 
 	var found []object
-	for _, completion := range vocabulary.Complete(clipped(c.text("line"), script.LineBytesMax)) {
+	for _, completion := range vocabulary.Complete(figurescript.Clipped(c.text("line"), script.LineBytesMax)) {
 		found = append(found, object{"before": completion.Before, "word": completion.Word, "help": completion.Help})
 	}
 	return list(found), nil

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/present/editor"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
@@ -29,40 +30,40 @@ type outcome struct {
 	told                       string // the summary with its values
 }
 
-func (o *outcome) begin(f *Figure, s *section) {
+func (o *outcome) begin(f *Figure, s *figurescript.Section) {
 	o.commands = len(f.World().Commanded())
-	statements := s.source.Statements()
+	statements := s.Source.Statements()
 	for i, l := range statements {
-		statements[i].Text = f.program.variables.Expand(l.Text)
+		statements[i].Text = f.script.Program.Variables.Expand(l.Text)
 	}
-	before := editor.Before{Leader: f.withValues("{leader}"), World: f.World(), At: f.World().Now()}
+	before := editor.Before{Leader: f.script.WithValues("{leader}"), World: f.World(), At: f.World().Now()}
 	o.label = f.withSliders(editor.Label(statements, before), s)
 }
 
-func (o *outcome) end(f *Figure, s *section) {
-	o.caption = f.captionParts(s.source.Value(walkthrough.Say))
-	o.waits = f.hiddenWaits(s, s.number-o.heading)
+func (o *outcome) end(f *Figure, s *figurescript.Section) {
+	o.caption = f.captionParts(s.Source.Value(walkthrough.Say))
+	o.waits = f.hiddenWaits(s, s.Number-o.heading)
 	o.warning = cmp.Or(f.missingPoint(), f.commandError(), unseenCommand(s))
-	if s.kind == "" {
+	if s.Kind == "" {
 		if members := len(f.World().Members()); members > 1 && f.World().Leader() != nil {
 			o.summary = f.withSliders(tr.T("%s leads a cluster of %d members.", "{leader}", members), s)
 		}
 		return
 	}
 
-	told, _ := f.play.StepStory()
-	if len(s.source.Statements()) > 0 {
+	told, _ := f.script.Player.StepStory()
+	if len(s.Source.Statements()) > 0 {
 		summary := membernames.Plain(story.Summary(told, f.World()))
 		o.summary = strings.Join(strings.Fields(f.withSliders(summary, s)), " ")
 	}
-	o.told = f.withValues(o.summary)
-	o.betterView = editor.BetterView(f.play.View, f.World().Commanded()[o.commands:])
+	o.told = f.script.WithValues(o.summary)
+	o.betterView = editor.BetterView(f.script.Player.View, f.World().Commanded()[o.commands:])
 }
 
 // withSliders puts the name of a section's slider in place of its value, so that a suggestion follows the slider.
-func (f *Figure) withSliders(text string, s *section) string {
-	for _, v := range f.program.variables {
-		if s.source.Uses(v.Name) {
+func (f *Figure) withSliders(text string, s *figurescript.Section) string {
+	for _, v := range f.script.Program.Variables {
+		if s.Source.Uses(v.Name) {
 			text = editor.Parameterize(text, v.Values[v.Chosen], v.Name)
 		}
 	}
@@ -70,61 +71,61 @@ func (f *Figure) withSliders(text string, s *section) string {
 }
 
 func (f *Figure) captionParts(text string) (parts []string) {
-	text = f.program.variables.Expand(text)
+	text = f.script.Program.Variables.Expand(text)
 	done := 0
-	for _, at := range factOrCode.FindAllStringIndex(text, -1) {
+	for _, at := range figurescript.FactOrCode.FindAllStringIndex(text, -1) {
 		if text[at[0]] == '{' {
-			parts = append(parts, text[done:at[0]], f.withValues(text[at[0]:at[1]]))
+			parts = append(parts, text[done:at[0]], f.script.WithValues(text[at[0]:at[1]]))
 			done = at[1]
 		}
 	}
 	parts = append(parts, text[done:])
-	if strings.Join(parts, "") != f.caption { // Its values are from the middle of the step.
-		return []string{f.caption}
+	if strings.Join(parts, "") != f.script.Caption { // Its values are from the middle of the step.
+		return []string{f.script.Caption}
 	}
 	return parts
 }
 
 // hiddenWaits returns how long each statement has played out, if that is long enough for an election. The section has
 // moved down by some lines since it began.
-func (f *Figure) hiddenWaits(s *section, moved int) []string {
-	statements := s.source.Statements()
+func (f *Figure) hiddenWaits(s *figurescript.Section, moved int) []string {
+	statements := s.Source.Statements()
 	waits := make([]string, len(statements))
 	end := f.World().Now()
-	for _, e := range slices.Backward(f.entries[min(f.task.first, len(f.entries)):]) {
-		i := slices.IndexFunc(statements, func(l walkthrough.Line) bool { return l.Number == e.line+moved })
-		if i >= 0 && e.playsOut && editor.CanBeCutShort(e.command) && end-e.at >= pace.ElectionTimeout(f.World()) {
-			waits[i] = tr.Span(end - e.at)
+	for _, e := range slices.Backward(f.script.TaskEntries()) {
+		i := slices.IndexFunc(statements, func(l walkthrough.Line) bool { return l.Number == e.Line+moved })
+		if i >= 0 && e.PlaysOut && editor.CanBeCutShort(e.Text) && end-e.At >= pace.ElectionTimeout(f.World()) {
+			waits[i] = tr.Span(end - e.At)
 		}
-		end = e.at
+		end = e.At
 	}
 	return waits
 }
 
 func (f *Figure) missingPoint() string {
-	if len(f.points) == 0 {
+	if len(f.script.Points) == 0 {
 		return ""
 	}
-	missing := stepview.PointAt(f.draw(f.width()), f.points)
+	missing := stepview.PointAt(f.draw(f.width()), f.script.Points)
 	return when(len(missing) > 0, tr.T("The picture has no “%s” to point at.", strings.Join(missing, ", ")))
 }
 
 // unseenCommand warns of a step that ends as soon as it has started a program in the background.
-func unseenCommand(s *section) string {
-	last := strings.TrimSpace(s.source.Last(walkthrough.Command).Text)
+func unseenCommand(s *figurescript.Section) string {
+	last := strings.TrimSpace(s.Source.Last(walkthrough.Command).Text)
 	return when(strings.HasSuffix(last, "&") && !editor.CanBeCutShort(last),
 		tr.T("No time passes after the last command, so the picture cannot show it yet. Add “run 1s”."))
 }
 
 // commandError returns what the last of the task's failed commands has said.
 func (f *Figure) commandError() (text string) {
-	for _, e := range f.entries[min(f.task.first, len(f.entries)):] {
-		if _, exit := f.ending(e); exit == 0 {
+	for _, e := range f.script.TaskEntries() {
+		if _, exit := f.script.Ending(e); exit == 0 {
 			continue
 		}
-		lines := shortened(f.printedBy(e))
-		if i := slices.IndexFunc(lines, func(p piece) bool { return p.kind == "err" }); i >= 0 {
-			text = lines[i].text
+		lines := figurescript.Shortened(f.script.PrintedBy(e))
+		if i := slices.IndexFunc(lines, func(p figurescript.Piece) bool { return p.Kind == "err" }); i >= 0 {
+			text = lines[i].Text
 		}
 	}
 	return text
@@ -142,7 +143,7 @@ func (d *draft) outline() object {
 
 // trials lists the other positions of each slider and choice, at which the editor checks the captions.
 func (d *draft) trials() (all []object) {
-	for _, v := range d.figure.program.variables {
+	for _, v := range d.figure.script.Program.Variables {
 		for _, position := range spread(len(v.Values)) {
 			if position != v.Initial {
 				all = append(all, object{"choice": v.Name + "=" + strconv.Itoa(position),
@@ -171,7 +172,7 @@ func (d *draft) skipped() int {
 }
 
 func (d *draft) describe(step int) object {
-	s := d.section(step).source
+	s := d.section(step).Source
 	var statements, options []object
 	for _, l := range s.Statements() {
 		statements = append(statements, object{"text": l.Text, "line": l.Number + d.skipped()})
@@ -184,7 +185,7 @@ func (d *draft) describe(step int) object {
 		"kind":       string(s.Heading.Kind),
 		"line":       s.Heading.Number + d.skipped(),
 		"label":      s.Heading.Value(),
-		"shownLabel": d.figure.program.variables.Expand(s.Heading.Value()),
+		"shownLabel": d.figure.script.Program.Variables.Expand(s.Heading.Value()),
 		"statements": list(statements),
 		"caption":    s.Value(walkthrough.Say),
 		"view":       s.Value(walkthrough.View),
@@ -192,7 +193,7 @@ func (d *draft) describe(step int) object {
 		"points":     list(s.Values(walkthrough.Point)),
 		"question":   s.Value(walkthrough.Ask),
 		"options":    list(options),
-		"reveals":    d.section(step).reveals(),
+		"reveals":    d.section(step).Reveals(),
 		"note":       strings.Join(s.Values(walkthrough.Note), "\n"),
 		"sliders":    list(d.slidersOf(s)),
 	}

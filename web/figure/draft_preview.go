@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -32,38 +33,38 @@ func previewDraft(c call) (any, error) {
 		d.paint(mistakeNodes(&Mistake{Source: m.Source, Text: m.Text}), reply)
 		return object(reply), nil
 	}
-	f.problem = ""
+	f.script.Problem = ""
 	if m := d.mistakeIn(step); m != nil {
-		f.problem = m.Text
+		f.script.Problem = m.Text
 	}
-	if option := c.number("option"); f.asked != nil && 0 < option && option <= len(f.asked.options) {
-		f.asked.chosen = f.asked.options[option-1]
+	if option := c.number("option"); f.script.Asked != nil && 0 < option && option <= len(f.script.Asked.Options) {
+		f.script.Asked.Chosen = f.script.Asked.Options[option-1]
 	}
 
 	width := float64(c.number("width"))
 	f.pointing = c.text("pointing") == "true"
 	switch c.text("motion") {
 	case "replay":
-		d.replay(width, f.play.Replay)
+		d.replay(width, f.script.Player.Replay)
 	case "brief":
-		d.replay(width, f.play.ReplayBriefly)
+		d.replay(width, f.script.Player.ReplayBriefly)
 	case "continue":
-		f.play.Pass(time.Duration(c.number("elapsed")) * time.Millisecond)
+		f.script.Player.Pass(time.Duration(c.number("elapsed")) * time.Millisecond)
 	default:
-		f.play.Skip()
+		f.script.Player.Skip()
 	}
 
 	d.paint(f.nodes("", true, width), reply)
-	reply["busy"] = f.play.Replaying()
-	if !f.play.Midway() {
+	reply["busy"] = f.script.Player.Replaying()
+	if !f.script.Player.Midway() {
 		reply["link"] = f.Link()
 	}
 	return object(reply), nil
 }
 
 func (d *draft) replay(width float64, begin func()) {
-	d.figure.play.Skip()
-	if d.figure.play.View != nil {
+	d.figure.script.Player.Skip()
+	if d.figure.script.Player.View != nil {
 		d.figure.draw(width) // Makes room for the result.
 		begin()
 	}
@@ -103,7 +104,7 @@ func captureAction(c call) (any, error) {
 		f.captured = f.partitionAlong(a.Text)
 	case a.Kind == wire.Request:
 		err = f.request(a.Text, c.text("key"), c.text("value"))
-	case a.Kind == wire.Press && slices.Contains(builtIn, a.Text) && !plays(a.Text),
+	case a.Kind == wire.Press && slices.Contains(figurescript.BuiltIn, a.Text) && !plays(a.Text),
 		a.Kind == wire.Drag, a.Kind == wire.Drop, a.Kind == wire.Scrub:
 		err = f.act(a)
 	}

@@ -5,16 +5,11 @@
 package figure
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/link"
 )
@@ -28,54 +23,31 @@ type Spec struct {
 	Catalog  string // a PO file to translate with; "" is English
 }
 
-// Mistake is an error in a Spec.
-type Mistake struct {
-	Line   int    // of the script, from 1; 0 if the mistake is not in the script
-	Source string // that line
-	Text   string
-}
-
-func (m *Mistake) Error() string {
-	if m.Line == 0 {
-		return m.Text
-	}
-	return tr.T("Line %d: %s", m.Line, m.Text)
-}
+// Mistake is an error in a Spec. It has the script's Line from 1, or 0 if the mistake is elsewhere, the Source of that
+// line, and a Text that says what is wrong.
+type Mistake = figurescript.Mistake
 
 // Figure is a Spec and its run. It is used by one goroutine.
 type Figure struct {
-	spec     Spec   // with the script's defaults filled in
-	source   string // the view, the controls and the script as they were given
-	view     string // as it was last chosen, with any $names in its options
-	catalog  *tr.Catalog
-	controls []string
-	program  *program
-	settings map[string]string // that replace those of the script's config line
+	script  *figurescript.Script
+	source  string // the view, the controls and the script as they were given
+	catalog *tr.Catalog
 
-	play *player.Player
-	progress
-	task       *task // the section that is running, or has run last
-	failure    error // of that task, until it has been reported
-	animates   bool  // a task is replayed when it has been computed
-	previewing bool  // every task can be taken back
-	drafted    bool  // the editor shows it, so a reader's commands are captured instead of run
-	captured   string
-	pointing   bool // the author is choosing what to point at
-	sweep      sweep
-	repeat     repetition
+	animates bool // a task is replayed when it has been computed
+	drafted  bool // the editor shows it, so a reader's commands are captured instead of run
+	captured string
+	pointing bool // the author is choosing what to point at
+	repeat   repetition
 
 	drawn   *picture.Picture
 	tallest map[float64]float64 // of the pictures at each width, so that the controls below stay in place
 }
 
-// progress is what Back restores, beside the run.
-type progress struct {
-	steps   int // how many have been pressed
-	pressed int // how many buttons and steps have been pressed in order; -1 after any other
-	trail   trail
-	transcript
-
-	latestQuestion *question // until a step reveals its answer
+// newFigure returns a figure that has no script yet.
+func newFigure() *Figure {
+	f := &Figure{}
+	f.script = &figurescript.Script{Player: player.New(), OnComputed: f.replay, OnRedraw: f.forgetPicture}
+	return f
 }
 
 // New returns a figure whose setup has run. Its error is a *Mistake.
@@ -85,10 +57,10 @@ func New(spec Spec) (*Figure, error) {
 		return nil, err
 	}
 	defer tr.Hold(f.catalog)()
-	if err := f.start(); err != nil {
+	if err := f.script.Start(); err != nil {
 		return nil, err
 	}
-	return f, f.finish()
+	return f, f.script.Finish()
 }
 
 // prepare reads a Spec, and runs nothing.
@@ -98,151 +70,43 @@ func prepare(spec Spec) (*Figure, error) {
 		return nil, err
 	}
 	defer tr.Hold(catalog)()
-	p, err := parse(spec.Script)
+	p, err := figurescript.Parse(spec.Script)
 	if err != nil {
 		return nil, err
 	}
 
-	f := &Figure{catalog: catalog, play: player.New()}
+	f := newFigure()
+	f.catalog = catalog
 	f.source = spec.View + " " + spec.Controls + " " + spec.Script
-	if err := f.load(spec, p); err != nil {
+	written := figurescript.Spec{View: spec.View, Controls: spec.Controls, Script: spec.Script, Title: spec.Title}
+	if err := f.script.Load(written, p); err != nil {
 		return nil, err
 	}
 	return f, nil
 }
 
-// load gives the figure its program. The script's own title, view and controls apply where the Spec has none.
-func (f *Figure) load(spec Spec, p *program) error {
-	f.spec = spec
-	f.program = p
-	f.play.Controls = p.variables
-	f.play.Rerun = f.rerun
-
-	fill := func(field *string, kind walkthrough.Kind) (origin line) {
-		if *field != "" {
-			return line{}
-		}
-		l := p.setup.source.Last(kind)
-		*field = l.Value()
-		return lineOf(l)
-	}
-	fill(&f.spec.Title, walkthrough.Title)
-	controlsLine := fill(&f.spec.Controls, walkthrough.Controls)
-	viewLine := fill(&f.spec.View, walkthrough.View)
-	f.spec.View = cmp.Or(f.spec.View, registry.All[0].ID)
-
-	f.controls = strings.Fields(strings.ReplaceAll(f.spec.Controls, ",", " "))
-	for _, name := range f.controls {
-		if !slices.Contains(builtIn, name) {
-			return controlsLine.mistake(tr.T("Unknown control %q. The controls are: %s.", name, strings.Join(builtIn, ", ")))
-		}
-	}
-	if err := f.show(f.spec.View); err != nil {
-		return viewLine.mistake(err.Error())
-	}
-	return nil
-}
-
 // Views returns the names that a Spec's View can begin with.
-func Views() (ids []string) {
-	for i := range registry.All {
-		ids = append(ids, registry.All[i].ID)
-	}
-	ids = append(ids, consoleView)
-	for i := range registry.Diagrams {
-		ids = append(ids, registry.Diagrams[i].ID)
-	}
-	return ids
-}
-
-const consoleView = "console"
-
-// findView reads a view's name and its options. The console has no view.
-func findView(text string) (v *viewdef.View, options []string, err error) {
-	id, rest, _ := strings.Cut(strings.Join(strings.Fields(text), " "), " ")
-	options = strings.Fields(rest)
-	v = registry.Find(id)
-	for i := range registry.Diagrams {
-		if registry.Diagrams[i].ID == id {
-			v = &registry.Diagrams[i]
-		}
-	}
-
-	switch {
-	case v != nil:
-		if _, err := v.Configured(options); err != nil {
-			return nil, nil, &Mistake{Text: tr.Error(err)}
-		}
-	case id != consoleView:
-		return nil, nil, &Mistake{Text: tr.T("Unknown view %q. The views are: %s.", id, strings.Join(Views(), ", "))}
-	case len(options) > 0:
-		return nil, nil, &Mistake{Text: tr.T("The %s view has no option %q.", id, options[0])}
-	}
-	return v, options, nil
-}
-
-// show chooses the view and its options.
-func (f *Figure) show(text string) error {
-	v, options, err := findView(f.program.variables.Expand(text))
-	if err != nil {
-		return err
-	}
-	if err := f.play.Show(v, options); err != nil {
-		return &Mistake{Text: tr.Error(err)}
-	}
-	f.view, f.drawn, f.tallest = text, nil, map[float64]float64{}
-	return nil
-}
-
-// followControls gives the view's options the current values of the sliders and choices.
-func (f *Figure) followControls() error {
-	if !strings.Contains(f.view, "$") {
-		return nil
-	}
-	return f.show(f.view)
-}
-
-// begin replaces the run by calling one of the player's methods. A figure that is playing goes on.
-func (f *Figure) begin(replace func() error) error {
-	playing := f.play.Playing
-	if err := replace(); err != nil {
-		return &Mistake{Text: tr.Error(err)}
-	}
-	f.play.Playing, f.progress, f.drawn = playing, progress{}, nil
-	return nil
-}
-
-// open replaces the run with that of a link.
-func (f *Figure) open(fragment string) error {
-	l, err := player.Decode(cmp.Or(fragment, "#v=1"))
-	if err == nil {
-		err = f.begin(func() error { return f.play.BeginLink(l) })
-	}
-	if err == nil {
-		f.play.Resume(l, false)
-	}
-	return err
-}
+func Views() (ids []string) { return figurescript.Views() }
 
 // Do runs commands to their end, and returns what they printed. An exit code other than 0 is not an error.
 func (f *Figure) Do(lines string) (output string, err error) {
 	defer tr.Hold(f.catalog)()
-	if err := f.typed(lines); err != nil {
+	if err := f.typed(lines, true); err != nil {
 		return "", err
 	}
-	err = f.finish()
-	return f.output(f.task.first), err
+	err = f.script.Finish()
+	return f.script.Output(), err
 }
 
 // World returns the figure's run at its end. It may be looked at, but not changed.
-func (f *Figure) World() *world.World { return f.play.Run.Head() }
+func (f *Figure) World() *world.World { return f.script.Player.Run.Head() }
 
 // Link returns the URL fragment that opens the figure's run in the simulator, or "" if the run is too long for one.
 func (f *Figure) Link() string {
 	w := f.World()
 	l := player.LinkOf(w.Config(), w.Commanded())
 	l.At, l.UI.Panel = w.Now(), registry.All[0].ID
-	if v := f.play.View; v != nil && !v.Diagram {
+	if v := f.script.Player.View; v != nil && !v.Diagram {
 		l.UI.Panel = v.ID
 	}
 	fragment, _ := link.Encode(l) // the error means that it is too long

@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/draw/exportframes"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -49,27 +50,27 @@ func newFilm(spec Spec, width float64, motion bool) (*Film, error) {
 	}
 	defer tr.Hold(f.catalog)()
 	f.animates = motion
-	m := &Film{figure: f, recording: exportframes.Recording{Title: f.spec.Title, Width: drawnWidth(width)}}
-	m.current.Commands = f.commandsOf(&f.program.setup)
-	return m, f.start()
+	m := &Film{figure: f, recording: exportframes.Recording{Title: f.script.Spec.Title, Width: drawnWidth(width)}}
+	m.current.Commands = f.commandsOf(&f.script.Program.Setup)
+	return m, f.script.Start()
 }
 
 // advance does a small part of the recording, so that a worker stays responsive.
 func (m *Film) advance() error {
 	f := m.figure
 	defer tr.Hold(f.catalog)()
-	if f.play.Job != nil {
-		f.play.Now = time.Now
-		f.play.Pass(0)
-		return f.takeFailure()
+	if f.script.Player.Job != nil {
+		f.script.Player.Now = time.Now
+		f.script.Player.Pass(0)
+		return f.script.TakeFailure()
 	}
 
 	c := f.draw(m.recording.Width)
 	shot := exportframes.Shot{Shapes: c.Shapes, Height: c.Size.H, Description: c.Text}
-	if f.play.Replaying() {
+	if f.script.Player.Replaying() {
 		m.current.AddMotion(shot)
-		f.play.Now = func() time.Time { return time.Time{} } // A slow machine must record the same frames.
-		f.play.Pass(exportframes.Interval)
+		f.script.Player.Now = func() time.Time { return time.Time{} } // A slow machine must record the same frames.
+		f.script.Player.Pass(exportframes.Interval)
 		return nil
 	}
 
@@ -90,26 +91,26 @@ func (m *Film) advance() error {
 
 func (m *Film) press(button int) error {
 	f := m.figure
-	s := &f.program.buttons[button]
-	m.current = exportframes.Step{Label: f.program.variables.Expand(s.label), Commands: f.commandsOf(s)}
-	if q := f.questionOf(button); q != nil {
-		m.current.Question = q.text
-		m.current.Options = q.options
+	s := &f.script.Program.Buttons[button]
+	m.current = exportframes.Step{Label: f.script.Program.Variables.Expand(s.Label), Commands: f.commandsOf(s)}
+	if q := f.script.QuestionOf(button); q != nil {
+		m.current.Question = q.Text
+		m.current.Options = q.Options
 	}
-	if err := f.pressSection(button); err != nil {
+	if err := f.script.PressSection(button); err != nil {
 		return err
 	}
-	if f.asked != nil && f.asked != f.openQuestion() {
-		m.current.Settled = f.asked.text
-		m.current.Answers = f.asked.correct
+	if f.script.Asked != nil && f.script.Asked != f.script.OpenQuestion() {
+		m.current.Settled = f.script.Asked.Text
+		m.current.Answers = f.script.Asked.Correct
 	}
 	return nil
 }
 
-func (f *Figure) commandsOf(s *section) (commands []string) {
-	for _, l := range s.source.Statements() {
+func (f *Figure) commandsOf(s *figurescript.Section) (commands []string) {
+	for _, l := range s.Source.Statements() {
 		if l.Kind != walkthrough.Test && l.Text != "clear" {
-			commands = append(commands, f.program.variables.Expand(l.Text))
+			commands = append(commands, f.script.Program.Variables.Expand(l.Text))
 		}
 	}
 	return commands

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -34,20 +35,20 @@ func (f *Figure) HTML(home string) string {
 // nodes draws the picture at each of the widths. Without a home there is no link.
 func (f *Figure) nodes(home string, live bool, widths ...float64) []h.Node {
 	var c *picture.Canvas
-	root := h.El("div", h.Class("etcd-figure"), h.Role("group"), h.Label(cmp.Or(f.spec.Title, tr.T("An etcd cluster"))))
+	root := h.El("div", h.Class("etcd-figure"), h.Role("group"), h.Label(cmp.Or(f.script.Spec.Title, tr.T("An etcd cluster"))))
 	for _, width := range widths {
 		c = f.draw(width)
-		if f.play.View != nil {
+		if f.script.Player.View != nil {
 			root.Add(f.stage(c, live))
 		}
 	}
 	output, warning := f.outputNode(), c.Frame.Run.Warning
 	disabled := h.If(!live, h.Attr("disabled", "disabled"))
-	root.With(h.If(f.play.View == nil, output),
+	root.With(h.If(f.script.Player.View == nil, output),
 		h.If(c.Caption.Text != "", h.El("p", h.Class("ef-caption"+when(c.Caption.Bad, " ef-bad")), c.Caption.Text)),
 		h.If(warning != "", h.El("p", h.Key("warning"), h.Class("ef-warning"), h.Role("alert"), warning)),
 		f.questionNodes(disabled), h.Named(h.List(f.bar(c.Frame, home, disabled)), c.Frame.Names),
-		h.If(f.play.View != nil, output))
+		h.If(f.script.Player.View != nil, output))
 	return h.List(root)
 }
 
@@ -64,7 +65,7 @@ func (f *Figure) stage(c *picture.Canvas, live bool) h.Node {
 	for _, s := range c.Spots {
 		stage.With(h.If(live, control(s.ID, h.Attr("data-spot", s.ID), box(s.Box), h.Label(s.Label), h.Title(s.Label))))
 	}
-	if handle := c.Handle; live && handle != nil && f.has("compact") {
+	if handle := c.Handle; live && handle != nil && f.script.Has("compact") {
 		stops := ""
 		for _, s := range handle.Stops {
 			stops += percent(s.X, size.W)
@@ -84,8 +85,8 @@ func control(id string, parts ...any) h.Node {
 
 func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 	unavailable := h.State("aria-disabled", true)
-	bar := h.El("div", h.Key("bar"), h.Class("ef-bar"+when(f.play.Replaying(), " ef-busy")))
-	for _, c := range f.play.Controls {
+	bar := h.El("div", h.Key("bar"), h.Class("ef-bar"+when(f.script.Player.Replaying(), " ef-busy")))
+	for _, c := range f.script.Player.Controls {
 		bar.Add(widget.Control(view.Control(c, func(label string) string { return label }), disabled))
 	}
 	bar.With(f.fields(disabled))
@@ -96,18 +97,18 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 		bar.Add(control(b.id, h.Attr("data-press", b.id), disabled,
 			h.If(b.concealed, h.Title(tr.T("Its name is hidden so that it does not give away an answer."))),
 			h.If(b.step > 0, h.Attr("data-step", strconv.Itoa(b.step))), h.If(b.disabled, unavailable),
-			h.If(b.step > 0 && b.step <= f.steps, h.Class("ef-done")), b.label))
+			h.If(b.step > 0 && b.step <= f.script.Steps, h.Class("ef-done")), b.label))
 	}
-	if position, ok := f.play.Position(); f.has("scrub") {
-		now := tr.Clock(f.play.Run.World().Now())
+	if position, ok := f.script.Player.Position(); f.script.Has("scrub") {
+		now := tr.Clock(f.script.Player.Run.World().Now())
 		bar.Add(h.El("label", h.Key("scrub"), h.Class("ef-slider ef-scrub"), h.El("span", tr.T("Rewind step")),
 			widget.Range(position, wire.ScrubEnd, h.Attr("data-id", "scrub"), h.Attr("aria-valuetext", now),
 				h.Flag("disabled", !ok)), h.El("b", h.Decorative(), now)))
 	}
 	bar.Add(h.El("span", h.Class("ef-end"),
-		h.If(f.offersBack(), control("back", disabled, h.If(!f.play.CanGoBack(), unavailable), tr.T("Back"))),
+		h.If(f.script.OffersBack(), control("back", disabled, h.If(!f.script.Player.CanGoBack(), unavailable), tr.T("Back"))),
 		control("reset", h.Attr("data-reset", "true"), disabled, tr.T("Reset")),
-		h.If(home != "" && (f.play.View == nil || !f.play.View.Recorded), h.El("a", h.Attr("href", home+f.simulatorLink()),
+		h.If(home != "" && (f.script.Player.View == nil || !f.script.Player.View.Recorded), h.El("a", h.Attr("href", home+f.simulatorLink()),
 			h.Attr("target", "_blank"), h.Attr("rel", "noopener"), tr.T("Open in simulator")))))
 	return bar
 }
@@ -119,18 +120,18 @@ func (f *Figure) fields(disabled any) (forms []h.Node) {
 			h.Attr("autocomplete", "off"), h.Attr("autocapitalize", "off"), h.Attr("spellcheck", "false"),
 			h.Attr("maxlength", "2000"), disabled)
 	}
-	if slices.ContainsFunc(builtIn[:3], f.has) {
+	if slices.ContainsFunc(figurescript.BuiltIn[:3], f.script.Has) {
 		named := func(name, label, value string) h.Node {
 			return h.El("label", h.El("span", label), field(name, label, value))
 		}
 		form := h.El("form", h.Class("ef-request"), named("key", tr.T("Key"), f.exampleKey()),
-			h.If(f.has("put"), named("value", tr.T("Value"), exampleValue)))
+			h.If(f.script.Has("put"), named("value", tr.T("Value"), exampleValue)))
 		for i, label := range []string{tr.T("Write"), tr.T("Read"), tr.T("Delete")} {
-			form.With(h.If(f.has(builtIn[i]), h.El("button", h.Attr("value", builtIn[i]), disabled, label)))
+			form.With(h.If(f.script.Has(figurescript.BuiltIn[i]), h.El("button", h.Attr("value", figurescript.BuiltIn[i]), disabled, label)))
 		}
 		forms = append(forms, form)
 	}
-	return h.List(forms, h.If(f.has("console"), h.El("form", h.Class("ef-command"), field("key", tr.T("Command"), ""),
+	return h.List(forms, h.If(f.script.Has("console"), h.El("form", h.Class("ef-command"), field("key", tr.T("Command"), ""),
 		h.El("button", h.Attr("value", "console"), disabled, tr.T("Run")))))
 }
 
@@ -138,8 +139,8 @@ const exampleValue = "v3"
 
 // exampleKey returns the key that the setup writes last.
 func (f *Figure) exampleKey() string {
-	for _, l := range slices.Backward(f.program.setup.lines) {
-		c, _ := script.Parse(f.program.variables.Expand(l.text))
+	for _, l := range slices.Backward(f.script.Program.Setup.Lines) {
+		c, _ := script.Parse(f.script.Program.Variables.Expand(l.Text))
 		if call, ok := c.(script.Call); ok {
 			if put, ok := call.Call.(api.Put); ok {
 				return put.Key
@@ -151,24 +152,24 @@ func (f *Figure) exampleKey() string {
 
 func (f *Figure) outputNode() any {
 	pre := h.El("pre", h.Class("ef-output"), h.TabStop(true), h.Role("group"), h.Label(tr.T("Output")))
-	for _, l := range f.shownTranscript() {
+	for _, l := range f.script.ShownTranscript() {
 		// A table keeps its columns and scrolls. Other lines wrap.
-		pre.Add(h.El("span", l.nodes(), h.Class("ef-"+l.kind+when(strings.HasPrefix(l.text, "+-") ||
-			strings.HasPrefix(l.text, "| ") || l.kind == "out" && strings.Contains(l.text, "   "), " ef-table"))))
+		pre.Add(h.El("span", pieceNodes(l), h.Class("ef-"+l.Kind+when(strings.HasPrefix(l.Text, "+-") ||
+			strings.HasPrefix(l.Text, "| ") || l.Kind == "out" && strings.Contains(l.Text, "   "), " ef-table"))))
 	}
 	return h.If(len(pre.Kids) > 0, pre)
 }
 
 var flag = regexp.MustCompile(` --?[a-z][\w-]*`)
 
-// nodes keeps each flag of a command on one line, because browsers would break it at its hyphens.
-func (p piece) nodes() (nodes []h.Node) {
+// pieceNodes keeps each flag of a command on one line, because browsers would break it at its hyphens.
+func pieceNodes(p figurescript.Piece) (nodes []h.Node) {
 	done := 0
-	for _, at := range flag.FindAllStringIndex(when(p.kind == "typed", p.text), -1) {
-		nodes = h.List(nodes, p.text[done:at[0]+1], h.El("span", p.text[at[0]+1:at[1]]))
+	for _, at := range flag.FindAllStringIndex(when(p.Kind == "typed", p.Text), -1) {
+		nodes = h.List(nodes, p.Text[done:at[0]+1], h.El("span", p.Text[at[0]+1:at[1]]))
 		done = at[1]
 	}
-	return h.List(nodes, p.text[done:]+"\n")
+	return h.List(nodes, p.Text[done:]+"\n")
 }
 
 // mistakeNodes show a mistake in place of the figure.

@@ -10,22 +10,22 @@ import (
 // Relabel returns a script with other labels on its buttons, steps, sliders and choices, and other captions.
 func Relabel(script string, replace func(label string) string) string {
 	var lines []string
-	for _, l := range linesOf(script) {
-		switch word, rest := walkthrough.FirstWord(l.text); word {
+	for _, l := range walkthrough.Split(script) {
+		switch word, rest := walkthrough.FirstWord(l); word {
 		case "button", "step", "say":
-			l.text = word + " " + replace(rest)
+			l = word + " " + replace(rest)
 		case "slider", "choice":
-			if v, ok := controls.Parse(l.text); ok {
+			if v, ok := controls.Parse(l); ok {
 				label, values := replace(v.Label), rest[strings.LastIndex(rest, ": "):]
 				for i, name := range v.Names {
 					if name != v.Values[i] {
 						values = strings.Replace(values, v.Values[i]+" as "+name, v.Values[i]+" as "+replace(name), 1)
 					}
 				}
-				l.text = word + " $" + v.Name + " " + label + values
+				l = word + " $" + v.Name + " " + label + values
 			}
 		}
-		lines = append(lines, l.text)
+		lines = append(lines, l)
 	}
 	return strings.Join(lines, "\n")
 }
@@ -46,21 +46,20 @@ func Published(script string) string {
 	var lines []string
 	held, checking := "", false
 	for _, source := range walkthrough.Parse(script).Lines() {
-		l := lineOf(source)
-		word, rest := walkthrough.FirstWord(l.text)
+		word, rest := walkthrough.FirstWord(source.Text)
 		checking = source.Kind == walkthrough.Check || checking && word != "button" && word != "step"
 		switch {
 		case word == "slider" || word == "choice":
-			lines = append(lines, l.text)
+			lines = append(lines, source.Text)
 		case checking || word == "" || word[0] == '#':
 		case source.Kind.IsDirection():
-			lines = append(lines, l.text)
+			lines = append(lines, source.Text)
 		case word == "record" || word == "expect" && !strings.Contains(rest, " for "):
-			held = l.text
+			held = source.Text
 		case word == "run" && held != "":
-			lines, held = append(lines, held, l.text), ""
+			lines, held = append(lines, held, source.Text), ""
 		default:
-			lines, held = append(lines, l.text), ""
+			lines, held = append(lines, source.Text), ""
 		}
 	}
 	return strings.Join(lines, "\n")

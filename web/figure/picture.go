@@ -1,7 +1,7 @@
 package figure
 
 import (
-	"cmp"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/web/internal/draw/exportframes"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
@@ -27,27 +27,45 @@ func (f *Figure) width() float64 {
 // drawnWidth returns the nearest width that views can be laid out for.
 func drawnWidth(width float64) float64 { return min(max(width, 280), 1400) }
 
+// forgetPicture drops the last picture and, if the view may need another height, the room that is kept for it.
+func (f *Figure) forgetPicture(resized bool) {
+	f.drawn = nil
+	if resized {
+		f.tallest = map[float64]float64{}
+	}
+}
+
+// replay shows a task that has been computed.
+func (f *Figure) replay() {
+	if !f.animates || f.script.Failure != nil || f.script.Player.View == nil {
+		return
+	}
+	f.draw(f.width()) // Makes room for the result.
+	if f.script.Task.Scripted && f.script.Player.View.Flows || slices.Contains(f.script.Player.Options, "clock") {
+		f.script.Player.ReplayPatiently()
+	} else {
+		f.script.Player.Replay()
+	}
+}
+
 // draw lays out the view for a width.
 func (f *Figure) draw(width float64) *picture.Canvas {
 	width = drawnWidth(width)
 	if f.drawn != nil && f.drawn.Size.W != width {
 		f.drawn = nil
 	}
-	c := f.play.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{Draggable: f.has("compact")}},
+	c := f.script.Player.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{Draggable: f.script.Has("compact")}},
 		f.drawn)
-	if f.play.View != nil {
-		c.Caption.Text, c.Spots = cmp.Or(c.Caption.Text, c.Frame.Caption.Text), f.spots(c)
+	if f.script.Player.View != nil {
+		c.Spots = f.spots(c)
 	}
-	if f.caption != "" && !f.play.Playing && !f.play.Midway() {
-		c.Caption.Text, c.Caption.Bad = f.caption, false
-	}
+	f.script.Describe(c)
 	names := membernames.Names(c.Frame.Names)
-	c.Caption.Text = names.Show(c.Caption.Text)
 	for i := range c.Spots {
 		c.Spots[i].Label = names.Show(c.Spots[i].Label)
 	}
-	if !f.play.Playing && !f.play.Midway() {
-		stepview.PointAt(c, f.points)
+	if !f.script.Player.Playing && !f.script.Player.Midway() {
+		stepview.PointAt(c, f.script.Points)
 	}
 	f.drawn, f.tallest[width] = &c.Picture, max(f.tallest[width], c.Size.H)
 	return c
@@ -69,8 +87,8 @@ func (f *Figure) Picture(width float64) scene.Picture {
 		y = c.Preformatted(c.Area.X, y, c.Area.W, text.Words, text.Style)
 	}
 	c.Reach(y)
-	if f.spec.Title != "" {
-		c.Text = f.spec.Title + " " + c.Text
+	if f.script.Spec.Title != "" {
+		c.Text = f.script.Spec.Title + " " + c.Text
 	}
 	shapes, size := scene.Warned(c.Shapes, c.Size, c.Frame.Run.Warning)
 	return scene.Picture{Shapes: shapes, Size: size, Caption: c.Caption.Text, Title: c.Text}
@@ -78,18 +96,18 @@ func (f *Figure) Picture(width float64) scene.Picture {
 
 // outputTexts returns the commands and their output, as a picture shows them.
 func (f *Figure) outputTexts() (texts []exportframes.Text) {
-	for _, p := range f.shownTranscript() {
+	for _, p := range f.script.ShownTranscript() {
 		style := picture.Code.Sized(12)
-		switch p.kind {
+		switch p.Kind {
 		case "typed":
 			style = style.Heavy()
-			p.text = "$ " + p.text
+			p.Text = "$ " + p.Text
 		case "event":
 			style = style.In(picture.Muted)
 		case "err":
 			style = style.In(picture.Bad)
 		}
-		texts = append(texts, exportframes.Text{Words: p.text, Style: style})
+		texts = append(texts, exportframes.Text{Words: p.Text, Style: style})
 	}
 	return texts
 }

@@ -2,29 +2,18 @@ package figure
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 )
-
-// The range of a speed line, in simulated seconds per second. The element's attribute has the same.
-const (
-	speedLeast = 0.0001
-	speedMost  = 100_000
-)
-
-func parseSpeed(text string) (speed float64, valid bool) {
-	speed, err := strconv.ParseFloat(text, 64)
-	return speed, err == nil && speedLeast <= speed && speed <= speedMost
-}
 
 // reportPlayback says how the script wants to be played. The page decides, because its attributes and the reader's
 // preference for reduced motion come first.
 func (f *Figure) reportPlayback(reply Reply) {
-	if speed, valid := parseSpeed(f.program.setup.source.Value(walkthrough.Speed)); valid {
+	if speed, valid := figurescript.ParseSpeed(f.script.Program.Setup.Source.Value(walkthrough.Speed)); valid {
 		reply["speed"] = speed
 	}
-	if f.has("autoplay") && slices.ContainsFunc(f.controls, plays) {
+	if f.script.Has("autoplay") && slices.ContainsFunc(f.script.Controls, plays) {
 		reply["autoplay"] = true
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/web/internal/draw/markupstore"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -53,24 +54,24 @@ func (f *Figure) Previews() Previews {
 	p := previewer{figure: f, states: map[place]int{}, Previews: Previews{Version: 1,
 		Loading: tr.T("This will run once the simulator has loaded."),
 		Source:  strings.Join(strings.Fields(f.source), " ")}}
-	f.previewing = true
-	queue, seen := []controls.Set{slices.Clone(f.play.Controls)}, map[string]bool{positions(f.play.Controls): true}
+	f.script.Undoable = true
+	queue, seen := []controls.Set{slices.Clone(f.script.Player.Controls)}, map[string]bool{figurescript.Positions(f.script.Player.Controls): true}
 	for i := 0; i < len(queue) && p.hasRoom(); i++ {
-		copy(f.play.Controls, queue[i])
-		before, heights := f.play.Run, maps.Clone(f.tallest)
-		if f.rerun() != nil || f.finish() != nil { // The live figure will show the mistake.
+		copy(f.script.Player.Controls, queue[i])
+		before, heights := f.script.Player.Run, maps.Clone(f.tallest)
+		if f.script.Rerun() != nil || f.script.Finish() != nil { // The live figure will show the mistake.
 			queue = queue[:i]
 			break
-		} else if f.play.Run != before && !f.sweeps() {
+		} else if f.script.Player.Run != before && !f.script.Sweeps() {
 			p.turns += f.World().Turn()
 		}
-		p.walk(place{positions: positions(queue[i])}, true)
+		p.walk(place{positions: figurescript.Positions(queue[i])}, true)
 		if i > 0 {
 			f.tallest = heights
 		}
 		eachMove(queue[i], func(_ string, to controls.Set) {
-			if !seen[positions(to)] && len(queue) < statesMost {
-				queue, seen[positions(to)] = append(queue, to), true
+			if !seen[figurescript.Positions(to)] && len(queue) < statesMost {
+				queue, seen[figurescript.Positions(to)] = append(queue, to), true
 			}
 		})
 	}
@@ -82,13 +83,6 @@ func (f *Figure) Previews() Previews {
 }
 
 func (p *previewer) hasRoom() bool { return len(p.States) < statesMost && p.turns < previewTurnsMost }
-
-func positions(set controls.Set) (text string) {
-	for _, c := range set {
-		text += strconv.Itoa(c.Chosen) + " "
-	}
-	return text
-}
 
 // eachMove visits the settings that differ from one in a single control.
 func eachMove(from controls.Set, visit func(action string, to controls.Set)) {
@@ -107,17 +101,17 @@ func (p *previewer) walk(at place, goOn bool) int {
 	state.Pieces = p.pieces.Add(h.HTML(f.nodes("./", true, Narrow, Wide)))
 	p.States, p.states[at] = append(p.States, state), n
 	try := func(action string, isStep bool, begin func() error) {
-		heights, task := maps.Clone(f.tallest), f.task
-		if !goOn || !isStep && at.presses != "" || !p.hasRoom() || begin() != nil || f.task == task {
+		heights, task := maps.Clone(f.tallest), f.script.Task
+		if !goOn || !isStep && at.presses != "" || !p.hasRoom() || begin() != nil || f.script.Task == task {
 			return
 		}
-		from, err := f.task.fromTurn, f.finish()
+		from, err := f.script.Task.FromTurn, f.script.Finish()
 		p.turns += f.World().Turn() - from
 		if err == nil {
 			state.Next[action] = p.walk(place{at.positions, at.presses + action + ";"}, isStep)
 			p.States[state.Next[action]].Next["back"] = n
 		}
-		_ = f.play.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+		_ = f.script.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 		f.tallest = heights
 	}
 	c := f.draw(Wide)
@@ -126,9 +120,9 @@ func (p *previewer) walk(at place, goOn bool) int {
 			try("press "+b.id, b.step > 0, func() error { return f.press(b.id) })
 		}
 	}
-	key, value := f.exampleKey(), when(f.has("put"), exampleValue)
-	for _, verb := range builtIn[:3] {
-		if f.has(verb) {
+	key, value := f.exampleKey(), when(f.script.Has("put"), exampleValue)
+	for _, verb := range figurescript.BuiltIn[:3] {
+		if f.script.Has(verb) {
 			try("request "+verb+"\n"+key+"\n"+value, false, func() error { return f.request(verb, key, value) })
 		}
 	}
@@ -140,16 +134,14 @@ func (p *previewer) walk(at place, goOn bool) int {
 
 // connect adds the moves of the sliders and choices to the states with one setting of them.
 func (p *previewer) connect(from controls.Set) {
-	setup := func(set controls.Set) string {
-		return (&program{setup: p.figure.program.setup, variables: set}).expandedSetup()
-	}
+	setup := p.figure.script.Program.SetupWith
 	eachMove(from, func(action string, to controls.Set) {
-		target, known := p.states[place{positions: positions(to)}]
+		target, known := p.states[place{positions: figurescript.Positions(to)}]
 		for at, n := range p.states {
-			if at.positions != positions(from) {
+			if at.positions != figurescript.Positions(from) {
 				continue
 			}
-			restarts := setup(to) != setup(from) && !p.figure.has("rerun")
+			restarts := setup(to) != setup(from) && !p.figure.script.Has("rerun")
 			if known && (at.presses == "" || restarts) {
 				p.States[n].Next[action] = target
 			}

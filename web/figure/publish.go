@@ -8,6 +8,8 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
+	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 )
 
 // forReaders returns a walkthrough as an element's attributes and as a link, both without the speaker's notes.
@@ -53,7 +55,7 @@ func passwordWarning(script string) string {
 
 // embedRecipes answers static/walkthrough/embed.js.
 func embedRecipes(m *Film, c call) (any, error) {
-	w := forReaders(m.figure.spec.Script, c.text("home"))
+	w := forReaders(m.figure.script.Spec.Script, c.text("home"))
 	w.Language = when(c.text("language") != "en", c.text("language"))
 	w.Picture = c.text("picture")
 	w.Animation = c.text("animation")
@@ -71,21 +73,30 @@ func embedRecipes(m *Film, c call) (any, error) {
 		recipes = append(recipes, object{"id": r.ID, "name": r.Name, "file": r.File, "setup": r.Setup, "snippet": r.Snippet})
 	}
 	return object{"recipes": recipes, "intro": w.Intro, "steps": list(w.Steps),
-		"warning": passwordWarning(m.figure.spec.Script)}, nil
+		"warning": passwordWarning(m.figure.script.Spec.Script)}, nil
+}
+
+// simulatorLink returns the fragment for "Open in simulator". It leads to the walkthrough if that ends in the run that
+// the reader sees, and otherwise to the run alone.
+func (f *Figure) simulatorLink() string {
+	if !f.script.IsReproducible() || len(f.script.Taken()) > slideshow.PressesMost {
+		return f.Link()
+	}
+	return f.script.Packed() + slideshow.Place(f.script.Taken(), f.script.Program.Variables)
 }
 
 // readerPlace returns the end of a link that comes back to the reader's step and choices.
 func (f *Figure) readerPlace() string {
-	l := walkthrough.Link{Step: max(f.pressed, 0)}
+	l := walkthrough.Link{Step: max(f.script.Pressed, 0)}
 	steps := 0
-	for i, s := range f.program.buttons { // After a button out of order, the last step that was taken counts.
-		if s.kind == "step" && steps < f.steps {
+	for i, s := range f.script.Program.Buttons { // After a button out of order, the last step that was taken counts.
+		if s.Kind == "step" && steps < f.script.Steps {
 			steps++
 			l.Step = max(l.Step, i+1)
 		}
 	}
-	if f.program.variables.Moved() {
-		for _, v := range f.program.variables {
+	if f.script.Program.Variables.Moved() {
+		for _, v := range f.script.Program.Variables {
 			l.Choices = append(l.Choices, v.Chosen)
 		}
 	}
@@ -98,13 +109,13 @@ func linkChoices(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := parse(l.Script)
+	p, err := figurescript.Parse(l.Script)
 	if err != nil {
 		return nil, err
 	}
 
 	var choices []any
-	for i, v := range p.variables {
+	for i, v := range p.Variables {
 		if i < len(l.Choices) && l.Choices[i] < len(v.Values) && l.Choices[i] != v.Chosen {
 			choices = append(choices, object{"text": v.Name, "n": l.Choices[i]})
 		}

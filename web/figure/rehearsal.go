@@ -3,7 +3,7 @@ package figure
 import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -15,62 +15,62 @@ type rehearsal struct {
 
 func (r *rehearsal) World() *world.World { return r.figure.World() }
 
-func (r *rehearsal) Start(setup string) error { return r.open(setup, player.New()) }
+func (r *rehearsal) Start(setup string) error { return r.open(setup, newFigure()) }
 
-func (r *rehearsal) open(script string, play *player.Player) error {
-	p, err := parse(script)
+func (r *rehearsal) open(script string, f *Figure) error {
+	p, err := figurescript.Parse(script)
 	if err != nil {
 		return err
 	}
-	r.figure = &Figure{play: play, previewing: true}
-	if err := r.figure.load(Spec{Script: script}, p); err != nil {
+	r.figure = f
+	r.figure.script.Undoable = true
+	if err := r.figure.script.Load(figurescript.Spec{Script: script}, p); err != nil {
 		return err
 	}
-	if err := r.figure.start(); err != nil {
+	if err := r.figure.script.Start(); err != nil {
 		return err
 	}
-	return r.figure.finish()
+	return r.figure.script.Finish()
 }
 
 func (r *rehearsal) Play(lines string) error {
-	err := r.figure.performLines(linesOf(lines))
+	err := r.figure.script.PerformText(lines)
 	r.began = err == nil
 	if err != nil {
 		return err
 	}
-	return r.figure.finish()
+	return r.figure.script.Finish()
 }
 
 func (r *rehearsal) Undo() {
 	if r.began {
-		_ = r.figure.play.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+		_ = r.figure.script.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 	}
 }
 
 // Caption gives each step the caption that the editor would suggest.
 func (r *rehearsal) Caption(script string) (string, error) {
-	play := player.New()
-	play.TellStory()
-	if err := r.open(script, play); err != nil {
+	f := newFigure()
+	f.script.Player.TellStory()
+	if err := r.open(script, f); err != nil {
 		return "", err
 	}
 
-	f := r.figure
 	d := walkthrough.Parse(script)
-	caption := func(step int, s *section) {
+	caption := func(step int, s *figurescript.Section) {
 		var o outcome
 		o.end(f, s)
 		d.Steps()[step].Set(walkthrough.Say, o.summary)
 	}
-	caption(0, &f.program.setup)
-	for i := range f.program.buttons {
-		if err := f.pressSection(i); err != nil {
+	caption(0, &f.script.Program.Setup)
+	for i := range f.script.Program.Buttons {
+		if err := f.script.PressSection(i); err != nil {
 			return "", err
 		}
-		if err := f.finish(); err != nil {
+		if err := f.script.Finish(); err != nil {
 			return "", err
 		}
-		caption(i+1, &f.program.buttons[i])
+		caption(i+1, &f.script.Program.Buttons[i])
 	}
 	return d.String(), nil
 }

@@ -20,23 +20,23 @@ const (
 	laterRest = 3500 * time.Millisecond
 )
 
-func (f *Figure) playing() bool { return f.play.Playing || f.repeat.on }
+func (f *Figure) playing() bool { return f.script.Player.Playing || f.repeat.on }
 
 func (f *Figure) setPlaying(on bool) error {
 	switch {
-	case f.has("repeat"):
-		f.repeat.on, f.repeat.rested = on && len(f.program.buttons) > 0, laterRest-firstRest
+	case f.script.Has("repeat"):
+		f.repeat.on, f.repeat.rested = on && len(f.script.Program.Buttons) > 0, laterRest-firstRest
 		if !on {
-			f.play.Hold()
-		} else if f.play.Midway() {
+			f.script.Player.Hold()
+		} else if f.script.Player.Midway() {
 			f.repeat.rested = 0
 			f.replay()
 		}
 		return nil
 	case on:
-		return f.play.Act(wire.Action{Kind: wire.Play})
+		return f.script.Player.Act(wire.Action{Kind: wire.Play})
 	}
-	return f.play.Act(wire.Action{Kind: wire.Pause})
+	return f.script.Player.Act(wire.Action{Kind: wire.Pause})
 }
 
 // interrupt makes way for an action. One that changes the run ends the repetition, because the reader has taken over.
@@ -46,7 +46,7 @@ func (f *Figure) interrupt(a wire.Action) error {
 	}
 	f.repeat.on = slices.Contains([]wire.ActionKind{wire.Choose, wire.Export, wire.Speed}, a.Kind) ||
 		a.Kind == wire.Press && a.Text == "repeat"
-	err := f.finish()
+	err := f.script.Finish()
 	if err == nil && f.drawn == nil { // The action may be a click in the picture.
 		f.draw(Wide)
 	}
@@ -55,7 +55,7 @@ func (f *Figure) interrupt(a wire.Action) error {
 
 func (f *Figure) continueRepeating(t Tick) error {
 	r := &f.repeat
-	if !r.on || t.Action.Kind != wire.Refresh || f.play.Job != nil || f.play.Replaying() {
+	if !r.on || t.Action.Kind != wire.Refresh || f.script.Player.Job != nil || f.script.Player.Replaying() {
 		return nil
 	}
 	r.rested += min(t.Elapsed, player.Longest)
@@ -63,9 +63,9 @@ func (f *Figure) continueRepeating(t Tick) error {
 		return nil
 	}
 	r.rested = 0
-	if f.pressed < 0 || f.pressed == len(f.program.buttons) {
+	if f.script.Pressed < 0 || f.script.Pressed == len(f.script.Program.Buttons) {
 		r.rested = laterRest - firstRest
-		return f.start()
+		return f.script.Start()
 	}
-	return f.pressSection(f.pressed)
+	return f.script.PressSection(f.script.Pressed)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/present/runnable"
 )
 
@@ -21,7 +22,7 @@ func openPage(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	page.OutOfMemory = outOfMemory
+	page.OutOfMemory = figurescript.OutOfMemory
 	if c.sessions.pages == nil {
 		c.sessions.pages = map[int]*runnable.Page{}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/internal/present/runnable"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -39,8 +40,8 @@ type Reply map[string]any
 type Sessions struct {
 	open     map[int]*session
 	desks    map[int]*desk
-	cache    statementCache    // of the desks
-	catalogs map[string]string // PO files, by language
+	cache    figurescript.Cache // of the desks
+	catalogs map[string]string  // PO files, by language
 	films    map[int]*Film
 	pages    map[int]*runnable.Page
 }
@@ -48,8 +49,8 @@ type Sessions struct {
 type session struct {
 	*Figure
 	notices  view.Notices
-	reported *task  // the last one whose output has been sent
-	sought   uint64 // the turn from which the player is seeking
+	reported *figurescript.Task // the last one whose output has been sent
+	sought   uint64             // the turn from which the player is seeking
 	painter  painter
 	html     string // for Handle
 }
@@ -121,14 +122,14 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 			reply["error"], reply["fatal"] = err.Error(), true
 			return reply, f, mistakeNodes(mistake)
 		} else if !t.Quiet {
-			f.problem = mistake.Text
+			f.script.Problem = mistake.Text
 		}
 	} else if err != nil {
 		reply["error"] = tr.Error(err)
 	}
-	reply["busy"] = f.play.Job != nil || f.play.Replaying() && !f.repeat.on // No request waits for a repetition.
+	reply["busy"] = f.script.Player.Job != nil || f.script.Player.Replaying() && !f.repeat.on // No request waits for a repetition.
 	reply["playing"] = f.playing()
-	if f.play.Job != nil {
+	if f.script.Player.Job != nil {
 		return reply, f, nil
 	}
 	f.report(reply)
@@ -137,9 +138,9 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 
 // answer carries out a tick. A mistake in the setup is fatal.
 func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
-	p, a := s.play, t.Action
+	p, a := s.script.Player, t.Action
 	if err := s.interrupt(a); err != nil {
-		return s.task.setup, err
+		return s.script.Task.Setup, err
 	}
 	if a.Kind == wire.Seek || a.Kind == wire.Open {
 		s.sought = 0
@@ -160,11 +161,11 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 	if s.sought == 0 {
 		s.sought = p.Run.World().Turn()
 	}
-	if p.Doing() == player.Seeking && (p.Run.World().Turn() > s.sought+turnsMost || outOfMemory()) {
+	if p.Doing() == player.Seeking && (p.Run.World().Turn() > s.sought+figurescript.MaxTurns || figurescript.OutOfMemory()) {
 		p.Job = nil
-		return false, &Mistake{Text: tooMuch()}
+		return false, &Mistake{Text: figurescript.TooMuch()}
 	}
-	p.Playing = p.Playing && !outOfMemory()
+	p.Playing = p.Playing && !figurescript.OutOfMemory()
 	if err := s.continueRepeating(t); err != nil {
 		return false, err
 	}
@@ -172,39 +173,39 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 	if t.Still && p.Replaying() {
 		p.Skip()
 	}
-	if err := s.takeFailure(); err != nil {
-		return s.task.setup, err
+	if err := s.script.TakeFailure(); err != nil {
+		return s.script.Task.Setup, err
 	}
-	if t := s.task; t != s.reported && t.ended && !t.setup && !p.Replaying() {
-		reply["output"], s.reported = s.output(t.first), t
+	if t := s.script.Task; t != s.reported && t.Ended && !t.Setup && !p.Replaying() {
+		reply["output"], s.reported = s.script.Output(), t
 	}
 	return false, nil
 }
 
 func (s *session) restart(t Tick) error {
-	s.settings, s.notices, s.play.Playing = map[string]string{}, view.Notices{}, false
+	s.script.Settings, s.notices, s.script.Player.Playing = map[string]string{}, view.Notices{}, false
 	for name, value := range map[string]string{"seed": t.Seed, "members": t.Size} {
 		value = strings.TrimSpace(value)
 		if value != "" {
-			s.settings[name] = value
+			s.script.Settings[name] = value
 		}
 	}
 	clear(s.tallest)
-	s.play.Controls.Reset()
-	return s.start()
+	s.script.Player.Controls.Reset()
+	return s.script.Start()
 }
 
 func (f *Figure) export(format wire.Format) (any, error) {
 	switch format {
 	case wire.AsState:
-		frame := f.play.Frame(&view.Lens{})
+		frame := f.script.Player.Frame(&view.Lens{})
 		frame.Playback.Playing = frame.Playback.Playing || f.repeat.on
 		return frame.EmbedState(f.Link()), nil
 	case wire.AsSVG:
 		return f.SVG(f.width()), nil
 	}
 	var trace strings.Builder
-	run := export.Of(f.play.Run.World())
+	run := export.Of(f.script.Player.Run.World())
 	run.Turns = 50_000 // a few seconds of work
 	err := export.Trace(&trace, run)
 	return trace.String(), err
@@ -212,14 +213,14 @@ func (f *Figure) export(format wire.Format) (any, error) {
 
 // report adds where the run is, and what has happened in it.
 func (s *session) report(reply Reply) {
-	reply["at"] = float64(s.play.Run.World().Now()) / 1000
+	reply["at"] = float64(s.script.Player.Run.World().Now()) / 1000
 	reply["place"] = s.readerPlace()
 	s.reportPlayback(reply)
-	if !s.play.Replaying() {
+	if !s.script.Player.Replaying() {
 		reply["link"] = s.Link()
 	}
 	var notices []any
-	for _, n := range append(s.notices.Read(s.play.Run, &lesson.Progress{}, &view.Course{}), s.play.LinkNotices()...) {
+	for _, n := range append(s.notices.Read(s.script.Player.Run, &lesson.Progress{}, &view.Course{}), s.script.Player.LinkNotices()...) {
 		notices = append(notices, n.EmbedDetail())
 	}
 	reply["notices"] = notices

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/internal/present/fromrun"
 )
@@ -24,7 +25,7 @@ func fromRun(c call) (any, error) {
 
 func fromFigure(c call) (any, error) {
 	script := walkthrough.FromFigure(c.text("title"), c.text("view"), c.text("controls"), c.text("script"))
-	_, hasSpeed := parseSpeed(c.text("speed")) // The attribute can also be "adaptive".
+	_, hasSpeed := figurescript.ParseSpeed(c.text("speed")) // The attribute can also be "adaptive".
 	return walkthrough.WithPlayback(script, c.text("autoplay") == "true", when(hasSpeed, c.text("speed"))), nil
 }
 

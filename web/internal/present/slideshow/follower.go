@@ -11,9 +11,10 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/curve"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/stepper"
 	"github.com/etcdscope/etcdscope/web/internal/present/slide"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -72,7 +73,7 @@ func (f *Follower) Take(encoded string) bool {
 	}
 
 	p := f.Player
-	view, options := findView(words[0]), words[1:]
+	view, options := figurescript.ViewNamed(words[0]), words[1:]
 	changed := view != p.View || !slices.Equal(options, p.Options) || s.Origin != f.slide.Origin
 	if changed && p.Show(view, options) != nil {
 		return false
@@ -81,16 +82,6 @@ func (f *Follower) Take(encoded string) bool {
 	p.Origin = min(max(sim.Time(s.Origin), 0), player.Horizon)
 	f.slide = s
 	return true
-}
-
-// findView returns nil for the console.
-func findView(id string) *viewdef.View {
-	for i := range registry.Diagrams {
-		if registry.Diagrams[i].ID == id {
-			return &registry.Diagrams[i]
-		}
-	}
-	return registry.Find(id)
 }
 
 // Work computes a slice of a curve's other runs, which the teacher's commands do not hold. It reports whether there is
@@ -129,7 +120,7 @@ func (f *Follower) beginSweep() {
 	for i, position := range link.Choices[:min(len(link.Choices), len(sliders))] {
 		sliders.Choose(sliders[i].Name, position)
 	}
-	f.sweep.arrive(f.sweep.script.Restart())
+	f.sweep.Stepper.Open(stepper.Place{}, f.sweep.script.Start())
 }
 
 // Page describes the slide that is shown, in the view that the student has.

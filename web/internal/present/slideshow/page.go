@@ -5,9 +5,13 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/curve"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/internal/present/slide"
+	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 // viewOf returns a player's view and options, as a script writes them.
@@ -23,22 +27,21 @@ func IsDrawn(p *player.Player) bool { return p.View == nil || p.View.Diagram }
 
 // Page describes the moment that is shown.
 func (w *Walkthrough) Page(presenting bool) *slide.Page {
-	current := w.last()
-	next := w.next()
-	if w.asking {
+	place := w.Stepper.Place()
+	current := w.Stepper.Last()
+	next := w.Stepper.Next()
+	if place.Prompting {
 		current = next
 	}
 	page := &slide.Page{Slide: w.slide(current), CanGoBack: current >= 0,
-		Problem: w.problem, Right: -1, Notes: w.script.Notes(current)}
+		Problem: w.Stepper.Problem, Right: -1, Notes: w.script.Notes(current)}
+	page.Fragment = w.packed + Place(place.Taken, w.player.Controls) + walkthrough.Link{Present: presenting}.Place()
 
-	place := Place(slices.Concat(w.script.Pressed(), w.pending), w.player.Controls)
-	page.Fragment = w.packed + place + walkthrough.Link{Present: presenting}.Place()
-
-	for i, s := range w.script.Sections() {
+	for i, s := range w.Steps() {
 		if i == next {
 			page.Next = s.Label
 		}
-		if !s.IsStep {
+		if s.Optional {
 			page.Buttons = append(page.Buttons, slide.Button{Number: i, Label: s.Label})
 		}
 	}
@@ -62,7 +65,7 @@ func (w *Walkthrough) phase() slide.Phase {
 	switch p := w.player; {
 	case p.WhatIf() != "":
 		return slide.WhatIf
-	case w.asking:
+	case w.Stepper.Place().Prompting:
 		return slide.Asking
 	case p.Job != nil || p.Midway():
 		return slide.Playing
@@ -72,20 +75,24 @@ func (w *Walkthrough) phase() slide.Phase {
 
 func (w *Walkthrough) slide(current int) slide.Slide {
 	p := w.player
-	phase := w.phase()
-	s := w.script.Slide(p.Job == nil && (phase == slide.Asking || phase == slide.Played))
-	s.Phase = phase
-	s.Since = int64(p.Since)
-	s.Origin = int64(p.Origin)
-	if w.asking {
-		s.Question = w.script.Question(current)
+	s := slide.Slide{Title: w.script.Spec.Title, Phase: w.phase(), Since: int64(p.Since), Origin: int64(p.Origin),
+		Question: w.onSlide(w.script.Asked)}
+	if w.Stepper.Place().Prompting {
+		s.Question = w.onSlide(w.script.QuestionOf(current))
+	}
+	for _, line := range w.script.ShownTranscript() {
+		s.Output = append(s.Output, slide.Line(line))
+	}
+	if p.Job == nil && (s.Phase == slide.Asking || s.Phase == slide.Played) {
+		s.Points = slices.Clone(w.script.Points)
+		s.Caption = w.caption()
 	}
 
-	sections := w.script.Sections()
+	steps := w.Steps()
 	s.Step = current + 1
-	s.Steps = len(sections)
+	s.Steps = len(steps)
 	if current >= 0 {
-		s.Label = sections[current].Label
+		s.Label = steps[current].Label
 	}
 
 	s.View = viewOf(p)
@@ -93,6 +100,24 @@ func (w *Walkthrough) slide(current int) slide.Slide {
 		s.Sweep = w.sweepLink()
 	}
 	return s
+}
+
+func (w *Walkthrough) onSlide(q *figurescript.Question) *slide.Question {
+	if q == nil {
+		return nil
+	}
+	return &slide.Question{Text: q.Text, Options: q.Options, Correct: q.Correct,
+		Step: q.Button + 1, Deferred: w.script.Program.Defers(q)}
+}
+
+// caption returns the author's caption, or else what the view says in a wide figure.
+func (w *Walkthrough) caption() string {
+	if w.script.Caption != "" {
+		return w.script.Caption
+	}
+	c := w.player.Draw(picture.Room{Size: scene.Size{W: stepview.WideDrawing}, Figure: &picture.Figure{}}, nil)
+	w.script.Describe(c)
+	return c.Caption.Text
 }
 
 func isCurve(p *player.Player) bool { return p.View != nil && p.View.ID == curve.View.ID }

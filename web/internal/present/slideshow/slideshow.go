@@ -1,35 +1,34 @@
-// Package slideshow hosts a walkthrough on the simulator page's player, for a reader, a projector or a class.
+// Package slideshow shows a walkthrough on the simulator page, for a reader, a projector or a class.
 //
-// web/figure runs the script, so the run is the figure's own. This package adds the order in which a step is shown:
-// its question, its beats, and then its caption. Students never receive the script, which holds the answers and the
-// notes. They follow the teacher's run as in any class, and get one slide at a time.
+// A stepper turns the pages, and package figurescript runs the steps, so the run is the same as in a figure. This
+// package describes each page as a slide. Students never receive the script, which holds the answers and the notes.
+// They follow the teacher's run as in any class, and get one slide at a time.
 //
-// Reading order: script.go, lecture.go, actions.go, page.go, place.go, follower.go.
+// Reading order: slideshow.go, page.go, place.go, follower.go.
 package slideshow
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/stepper"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Walkthrough is a script that is open in the simulator.
+// Walkthrough is a script that is open in the simulator. It implements stepper.Script.
 type Walkthrough struct {
+	Stepper *stepper.Stepper
+
 	player *player.Player
-	script Script
+	script *figurescript.Script
 	packed string // the part of its links that holds the script
 	sweep  string // the same for its setup, once a curve has needed it
 
-	asking  bool           // the next step's question is shown
-	chosen  map[int]string // the user's answer to each step
-	pending []int          // the presses that remain on the way to a link's place
-	problem string
-	aside   *viewChoice // the script's view, while another one is shown
+	chosen map[int]string // the user's answer to each step
+	aside  *viewChoice    // the script's view, while another one is shown
 }
 
 type viewChoice struct {
@@ -44,118 +43,90 @@ func Open(p *player.Player, fragment string, leave func()) (*Walkthrough, error)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := Load(player.New(), link.Script, link.Choices); err != nil {
+	if _, err := start(player.New(), link); err != nil {
 		return nil, err
 	}
 
 	leave()
 	p.Playing = false
-	w := &Walkthrough{player: p, chosen: map[int]string{}, pending: pressesOf(fragment, link.Step)}
+	w := &Walkthrough{player: p, chosen: map[int]string{}}
 	w.packed, _, _ = strings.Cut(fragment, "&")
-	w.script, err = Load(p, link.Script, link.Choices)
-	w.arrive(err)
+	w.script, err = start(p, link)
+	w.Stepper = stepper.New(p, w)
+	w.Stepper.Open(stepper.Place{Taken: pressesOf(fragment, link.Step)}, err)
 	return w, nil
 }
 
-// arrive lets the job that has just begun go on with the pending presses, none of which is shown.
-func (w *Walkthrough) arrive(err error) {
-	job := w.player.Job
-	if w.failed(err) || job == nil {
-		w.pending = nil
-		return
-	}
-	job.Opens = true
-	job.Then = func() {
-		if w.failed(w.script.Failure()) || len(w.pending) == 0 || !w.canPress(w.pending[0]) {
-			w.pending = nil
-			return
-		}
-		section := w.pending[0]
-		w.pending = w.pending[1:]
-		w.arrive(w.script.Press(section))
-	}
-}
-
-// failed puts an error on the page, and reports whether there is one.
-func (w *Walkthrough) failed(err error) bool {
-	w.problem = ""
+// start reads a link's script, and begins its setup.
+func start(p *player.Player, link walkthrough.Link) (*figurescript.Script, error) {
+	program, err := figurescript.Parse(link.Script)
 	if err != nil {
-		w.problem = tr.Error(err)
-		w.asking = false
+		return nil, err
 	}
-	return err != nil
+	sliders := program.Variables
+	for i, position := range link.Choices[:min(len(link.Choices), len(sliders))] {
+		sliders.Choose(sliders[i].Name, position)
+	}
+
+	script := &figurescript.Script{Player: p, Undoable: true}
+	if err := script.Load(figurescript.Spec{Script: link.Script}, program); err != nil {
+		return nil, err
+	}
+	return script, script.Start()
 }
 
-// last returns the section that was pressed last, or -1.
-func (w *Walkthrough) last() int {
-	pressed := w.script.Pressed()
-	if len(pressed) == 0 {
-		return -1
+// Steps implements stepper.Script.
+func (w *Walkthrough) Steps() (steps []stepper.Step) {
+	program := w.script.Program
+	for _, s := range program.Buttons {
+		steps = append(steps, stepper.Step{Label: program.Variables.Expand(s.Label),
+			Optional: s.Kind != walkthrough.Step, Prompted: s.Asks()})
 	}
-	return pressed[len(pressed)-1]
+	return steps
 }
 
-// next returns the section that Next leads to, or -1. It takes buttons in their turn, and never skips a step.
-func (w *Walkthrough) next() int {
-	for i, s := range w.script.Sections() {
-		if w.canPress(i) && (s.IsStep || i > w.last()) {
-			return i
-		}
-	}
-	return -1
-}
+// Taken implements stepper.Script.
+func (w *Walkthrough) Taken() []int { return w.script.Taken() }
 
-// canPress reports whether a section is a button, or the first step that has not been taken.
-func (w *Walkthrough) canPress(section int) bool {
-	earlierWaits := false
-	for i, s := range w.script.Sections() {
-		waits := s.IsStep && !slices.Contains(w.script.Pressed(), i)
-		if i == section {
-			return !s.IsStep || waits && !earlierWaits
-		}
-		earlierWaits = earlierWaits || waits
-	}
-	return false
-}
-
-// advance shows the next step's question, or else takes that step.
-func (w *Walkthrough) advance(show func()) {
-	next := w.next()
-	if next >= 0 && !w.asking && w.script.Question(next) != nil {
-		w.asking = true
-		return
-	}
-	w.press(next, show)
-}
-
-// press computes a section, and then calls show.
-func (w *Walkthrough) press(section int, show func()) {
-	if !w.canPress(section) {
-		return
-	}
+// Take implements stepper.Script.
+func (w *Walkthrough) Take(step int) error {
 	w.ResumeView()
-	w.asking = false
-	if w.failed(w.script.Press(section)) {
-		return
-	}
-	w.player.Job.Then = func() {
-		if !w.failed(w.script.Failure()) && w.player.View != nil {
-			show()
-		}
-	}
+	return w.script.PressSection(step)
 }
 
-// retreat undoes advance.
-func (w *Walkthrough) retreat() {
-	last := w.last()
-	if w.asking || last < 0 {
-		w.asking = false
-		return
-	}
+// TakeBack implements stepper.Script.
+func (w *Walkthrough) TakeBack() {
 	w.ResumeView()
-	w.problem = ""
 	_ = w.player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
-	w.asking = w.next() == last && w.script.Question(last) != nil
+}
+
+// Failure implements stepper.Script.
+func (w *Walkthrough) Failure() error { return w.script.TakeFailure() }
+
+// Moved implements stepper.Script.
+func (w *Walkthrough) Moved(stepper.Place) {}
+
+// Act carries out an action that concerns the script, and reports whether it is one.
+func (w *Walkthrough) Act(a wire.Action) (done bool) {
+	switch {
+	case a.Kind == wire.Choose:
+		w.choose(a.Text, int(a.N))
+	case a.Verb == wire.LessonAnswer:
+		w.answer(int(a.N) - 1)
+	default:
+		return w.Stepper.Act(a)
+	}
+	return true
+}
+
+func (w *Walkthrough) answer(option int) {
+	if !w.Stepper.Place().Prompting || w.player.Opening() {
+		return
+	}
+	next := w.Stepper.Next()
+	if q := w.script.QuestionOf(next); q != nil && option >= 0 && option < len(q.Options) {
+		w.chosen[next] = q.Options[option]
+	}
 }
 
 // choose moves a slider. Unlike a figure, it always takes the steps again, so that a lecturer keeps their place.
@@ -164,16 +135,18 @@ func (w *Walkthrough) choose(name string, position int) {
 		return
 	}
 	w.ResumeView()
-	if !w.script.KeepsPlace() && len(w.pending) == 0 && w.problem == "" {
-		w.asking = false
-		w.arrive(w.script.FollowControls())
-		return
+
+	s := w.Stepper
+	hasPlace := w.script.Steps > 0 || w.script.Has("rerun") || s.Arriving() || s.Problem != ""
+	if hasPlace {
+		place := s.Place()
+		s.Open(place, w.script.Start())
+	} else {
+		s.Open(stepper.Place{}, w.script.Rerun())
 	}
-	w.pending = slices.Concat(w.script.Pressed(), w.pending)
-	w.arrive(w.script.Restart())
 }
 
-// SetViewAside lets the host show another view until the next step.
+// SetViewAside lets the page show another view until the next step.
 func (w *Walkthrough) SetViewAside() {
 	if w.aside == nil {
 		w.aside = &viewChoice{w.player.View, w.player.Options}

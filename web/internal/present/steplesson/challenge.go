@@ -9,23 +9,23 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// movesMost limits the copies of the run that are kept for undoing moves.
-const movesMost = 100
+// maxMoves limits the copies of the run that are kept for undoing moves.
+const maxMoves = 100
 
 // inChallenge carries out an action on the page of the challenge, and reports whether it has dealt with it.
 func (l *Lesson) inChallenge(a wire.Action) bool {
-	p, t := l.Player, l.Course.Taken
+	p, t := l.player, l.course.Taken
 	switch c, input := t.File().Challenge, strings.TrimSpace(a.Text); {
 	case a.Verb == wire.LessonHint:
 		t.Hints = min(t.Hints+1, len(t.Prose.Hints))
 	case p.Opening():
 		return a.Kind == wire.Choose
 	case a.Verb == wire.LessonReset:
-		l.takeBack(0)
+		l.undoMoves(0)
 	case a.Kind == wire.Undo, a.Kind == wire.Do && input == "undo":
-		l.takeBack(t.Tried - 1)
+		l.undoMoves(t.Tried - 1)
 	case a.Verb == wire.LessonSolution:
-		l.takeBack(0)
+		l.undoMoves(0)
 		l.try(c.Solution, true)
 	case a.Kind == wire.Choose:
 		if c.Slider != nil && a.N >= 0 && a.N < int64(len(c.Slider.Values)) {
@@ -35,42 +35,42 @@ func (l *Lesson) inChallenge(a wire.Action) bool {
 		return false
 	case input == "":
 	case p.Doing() == player.Performing:
-		l.Print(wire.LineErr, tr.T("The last command is still running. Wait for it, or press Reset."))
+		l.print(wire.LineErr, tr.T("The last command is still running. Wait for it, or press Reset."))
 	case t.Attempt.Failed:
-		l.Print(wire.LineErr, tr.T("Press Reset to try again."))
-	case t.Tried == movesMost:
-		l.Print(wire.LineErr, tr.T("A challenge takes at most %d commands. Press Reset to start again.", movesMost))
+		l.print(wire.LineErr, tr.T("Press Reset to try again."))
+	case t.Tried == maxMoves:
+		l.print(wire.LineErr, tr.T("A challenge takes at most %d commands. Press Reset to start again.", maxMoves))
 	default:
 		if a.Typed {
-			l.Print(wire.LineTyped, input)
+			l.print(wire.LineTyped, input)
 		}
 		l.try([]string{input}, false)
 	}
 	return true
 }
 
-// takeBack undoes moves until a number of them are left.
-func (l *Lesson) takeBack(left int) {
-	for l.Course.Taken.Tried > max(left, 0) {
-		_ = l.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+// undoMoves undoes moves until a number of them are left.
+func (l *Lesson) undoMoves(left int) {
+	for l.course.Taken.Tried > max(left, 0) {
+		_ = l.player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 	}
 }
 
 // try makes moves one after the other, and replays the last. Each value of the slider starts from the setup.
 func (l *Lesson) try(moves []string, revealed bool) {
-	p, t := l.Player, l.Course.Taken
+	p, t := l.player, l.course.Taken
 	c, move := t.File().Challenge, moves[0]
 	if revealed {
 		move, _ = fact.FillIn(move, p.Run.Fact) // `etcdscope lesson check` has tried it.
 	}
 	scene, err := c.Move(move)
 	if err != nil {
-		l.Print(wire.LineErr, tr.Error(err))
+		l.print(wire.LineErr, tr.Error(err))
 		return
 	}
 	position := c.Position(move)
 	if position >= 0 {
-		l.takeBack(0)
+		l.undoMoves(0)
 	}
 	_ = p.Act(wire.Action{Kind: wire.Live})
 	l.perform(scene, func() {

@@ -1,5 +1,8 @@
-// Package steplesson hosts a step-by-step lesson on a player. Up to its challenge, only the lesson's steps change the
-// run, so every learner sees the run that was tested.
+// Package steplesson shows a step-by-step lesson on the simulator page. Up to its challenge, only the lesson's steps
+// change the run, so every learner sees the run that was tested.
+//
+// A stepper turns the pages. This package gives it the lesson's steps, and adds what only lessons have: taking a step
+// by typing its command, looking back in time, and the challenge.
 package steplesson
 
 import (
@@ -7,21 +10,23 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/lesson"
-	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/stepper"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Lesson is a directed lesson whose start has run. view.Direction describes its pages.
+// Lesson is a directed lesson whose start has run. It implements stepper.Script.
 type Lesson struct {
-	Player *player.Player
-	Course *view.Course
-	Print  func(kind wire.LineKind, text string) // to the console
+	Stepper *stepper.Stepper
+
+	player *player.Player
+	course *view.Course
+	print  func(kind wire.LineKind, text string) // to the console
+	steps  []stepper.Step
+	taken  []int
 }
 
 // CheckViews returns what is wrong with the views that a lesson names.
@@ -47,147 +52,121 @@ func CheckViews(f *lesson.File) error {
 	return nil
 }
 
-// Open goes to a page without showing the steps before it.
-func (l *Lesson) Open(page int) {
-	l.Player.Since = l.Player.Run.World().Now()
-	l.Course.Taken.Unanswered = page > 0 && l.Course.Taken.Chosen() < 0
-	l.turnTo(page, nil)
-}
+// Open goes to a page of the course's lesson, without showing the steps before it.
+func Open(p *player.Player, course *view.Course, page int, print func(wire.LineKind, string)) *Lesson {
+	t := course.Taken
+	l := &Lesson{player: p, course: course, print: print, steps: stepsOf(t.File())}
+	l.Stepper = stepper.New(p, l)
 
-// Sync tells the lesson's card what the player is doing.
-func (l *Lesson) Sync() {
-	p, t := l.Player, l.Course.Taken
-	t.Since, t.Playing = p.Since, p.Doing() == player.Performing || p.Midway() || p.WhatIf() != ""
-}
-
-// turnTo goes to a page. If that takes a step, it calls show, which may be nil, once the step has been computed.
-func (l *Lesson) turnTo(page int, show func()) {
-	p, t := l.Player, l.Course.Taken
-	_ = p.Act(wire.Action{Kind: wire.Live}) // Only Choose can fail.
-	last := t.LastPage()
+	p.Since = p.Run.World().Now()
+	t.Unanswered = page > 0 && t.Chosen() < 0
+	lastPage := t.LastPage()
 	if t.File().Challenge != nil {
-		last++
+		lastPage++
 	}
-	t.Page = min(max(page, 0), last)
+	l.Stepper.Open(placeOf(min(max(page, 0), lastPage)), nil)
+	return l
+}
+
+// stepsOf lists a lesson's steps, each with its task as the prompt. One more step follows them: its prompt is the
+// explanation, and taking it sets up the challenge.
+func stepsOf(f *lesson.File) []stepper.Step {
+	tasks := slices.Repeat([]stepper.Step{{Prompted: true}}, len(f.Steps))
+	return append(tasks, stepper.Step{Prompted: true, Silent: true, Empty: f.Challenge == nil})
+}
+
+// placeOf reverses pageOf.
+func placeOf(page int) stepper.Place {
+	place := stepper.Place{Prompting: page%2 == 1}
+	for step := range page / 2 {
+		place.Taken = append(place.Taken, step)
+	}
+	return place
+}
+
+// pageOf returns a place's number in links and stored progress; see view.Direction.
+func pageOf(place stepper.Place) int {
+	if place.Prompting {
+		return 2*len(place.Taken) + 1
+	}
+	return 2 * len(place.Taken)
+}
+
+// Steps implements stepper.Script.
+func (l *Lesson) Steps() []stepper.Step { return l.steps }
+
+// Taken implements stepper.Script.
+func (l *Lesson) Taken() []int { return l.taken }
+
+// Failure implements stepper.Script. A lesson goes on whatever its commands do.
+func (l *Lesson) Failure() error { return nil }
+
+// Moved implements stepper.Script.
+func (l *Lesson) Moved(to stepper.Place) {
+	t := l.course.Taken
+	t.Page = pageOf(to)
 	t.Hints = 0
-	if t.Waits() {
-		t.Page = 0
-	}
 	t.Unanswered = t.Unanswered && t.Page > 0
-	for t.Played > t.Page/2 && p.CanGoBack() {
-		_ = p.Act(wire.Action{Kind: wire.Back})
-	}
+
 	words := strings.Fields(t.ViewShown())
-	_ = p.Show(registry.Find(words[0]), words[1:]) // See CheckViews.
-	if t.Played < t.Page/2 {
-		l.step(show)
-	} else if t.Page >= t.LastPage() {
-		l.Course.Learn(t.File().ID)
+	_ = l.player.Show(registry.Find(words[0]), words[1:]) // See CheckViews.
+	if t.Page >= t.LastPage() && t.Played == len(to.Taken) {
+		l.course.Learn(t.File().ID)
 	}
 }
 
-// step takes the next step, or sets up the challenge.
-func (l *Lesson) step(show func()) {
-	p, t := l.Player, l.Course.Taken
-	replayed := show != nil && !t.Challenged()
+// Take implements stepper.Script.
+func (l *Lesson) Take(step int) error {
+	t := l.course.Taken
+	f := t.File()
 	var scene *lesson.Scene
-	if f := t.File(); t.Played < len(f.Steps) {
-		scene = &f.Steps[t.Played]
+	if step < len(f.Steps) {
+		scene = &f.Steps[step]
 	} else {
 		scene = &f.Challenge.Setup
 		if f.Challenge.Slider != nil {
 			t.Position = f.Challenge.Slider.Initial
 		}
 	}
+
 	l.perform(scene, func() {
 		t.Lessons = len(t.Earlier) + len(t.Performance.Given)
 		t.Played++
-		if replayed {
-			show()
-		} else {
-			l.turnTo(t.Page, nil)
-		}
 	})
-	p.Job.Opens = !replayed
+	l.taken = append(slices.Clip(l.taken), step)
+	return nil
+}
+
+// TakeBack implements stepper.Script.
+func (l *Lesson) TakeBack() {
+	l.undoMoves(0)
+	_ = l.player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 }
 
 // perform computes a scene in such a way that Back undoes it.
 func (l *Lesson) perform(scene *lesson.Scene, then func()) {
-	p, t := l.Player, l.Course.Taken
-	taking, before, practice := t.Clone(), t.Direction, t.Practice
-	p.Perform(player.Step{Work: func() bool { return t.Performance.Continue(player.Portion) }, Then: then,
-		Undo: func() {
-			before.Page = t.Page
-			*t.Taking, t.Direction, t.Practice = *taking, before, practice
-		}})
+	p, t := l.player, l.course.Taken
+	taking, direction, practice, taken := t.Clone(), t.Direction, t.Practice, l.taken
+	undo := func() {
+		*t.Taking = *taking
+		direction.Page = t.Page // Undoing a move of the challenge stays on its page.
+		t.Direction = direction
+		t.Practice = practice
+		l.taken = taken
+	}
+	p.Perform(player.Step{Work: func() bool { return t.Performance.Continue(player.Portion) }, Then: then, Undo: undo})
+
 	if t.Performance != nil {
 		t.Earlier = slices.Concat(t.Earlier, t.Performance.Given)
 	}
-	t.Printed, t.Before = p.Run.World().Console().Printed().Len(), t.Meters(p.Run)
+	t.Printed = p.Run.World().Console().Printed().Len()
+	t.Before = t.Meters(p.Run)
 	t.Performance = t.Play(p.Run, scene)
 }
 
-// begins reports whether console input is one of a step's commands.
-func begins(step *lesson.Scene, input string) bool {
-	return step.StartsWith(input) ||
-		slices.ContainsFunc(step.Commands, func(c string) bool { return cmdtext.Same(c, input) })
-}
-
-// Act carries out an action, and reports whether it has dealt with it. It leaves the rest to the page.
-func (l *Lesson) Act(a wire.Action) (done bool) {
-	l.Sync()
-	p, t := l.Player, l.Course.Taken
-	computing, next := p.Doing() == player.Performing, t.Next()
-	switch {
-	case a.Verb == wire.LessonSkip:
-		p.Skip()
-	case a.Kind == wire.Do && a.Then != wire.UntilSettled && strings.HasPrefix(a.Text+" ", "help ") &&
-		!strings.ContainsAny(a.Text, "\r\n"):
-		return false
-	case t.Challenged() && l.inChallenge(a):
-	case a.Verb == wire.LessonLeave, a.Verb == wire.LessonRestart, a.Verb == wire.LessonAnswer && t.Page == 0,
-		a.Kind == wire.Choose && t.Page > 0:
-		return false
-	case a.Verb == wire.LessonBack || a.Kind == wire.Back:
-		if computing {
-			_ = p.Act(wire.Action{Kind: wire.Back})
-		}
-		l.turnTo(t.Page-1, nil)
-	case a.Verb == wire.LessonReplay && !t.Playing && next == nil:
-		p.Replay()
-	case a.Kind == wire.Play && t.Waits():
-		l.Print(wire.LineNote, tr.T("Choose an answer in the lesson first."))
-	case t.Playing && (a.Verb == wire.LessonNext || a.Kind == wire.Play || a.Kind == wire.Pause):
-		p.Skip()
-	case a.Kind == wire.Play && t.Page >= t.LastPage():
-	case a.Verb == wire.LessonNext || a.Kind == wire.Play:
-		l.turnTo(t.Page+1, p.Replay)
-	case a.Kind == wire.Do && next != nil && begins(next, a.Text):
-		l.Print(wire.LineTyped, strings.TrimSpace(a.Text))
-		l.turnTo(t.Page+1, p.Replay)
-	case a.Kind == wire.Do && a.Then == wire.UntilSettled: // The embedding page takes over.
-		return false
-	case a.Kind == wire.Do && next != nil && len(next.Commands) > 0:
-		l.Print(wire.LineErr, tr.T("This step's command is: %s", cmdtext.Typeable(cmdtext.Describe(next.Commands[0]))))
-	case a.Kind == wire.Do, a.Kind == wire.Paste, a.Kind == wire.Undo:
-		l.Print(wire.LineErr, tr.T("The lesson controls this cluster. To try commands of your own, choose Explore."))
-	case a.Kind == wire.Seek, a.Kind == wire.Step, a.Kind == wire.Jump, a.Kind == wire.Live, a.Kind == wire.Scrub:
-		if !computing {
-			l.move(a)
-		}
-	default:
-		return a.Kind == wire.InLesson || a.Kind == wire.Pause || a.Kind == wire.Goto || a.Kind == wire.Choose
-	}
-	return true
-}
-
-// move moves through time, but not beyond the steps so far.
-func (l *Lesson) move(a wire.Action) {
-	p := l.Player
-	p.Skip()
-	if a.Kind == wire.Seek && sim.Time(a.N) >= p.Run.Head().Now() || a.Kind == wire.Jump && a.N > 0 ||
-		a.Kind == wire.Step && (a.N > 1 || a.N > 0 && p.Run.Live()) {
-		a = wire.Action{Kind: wire.Live}
-	}
-	_ = p.Act(a)
+// Sync tells the lesson's card what the player is doing.
+func (l *Lesson) Sync() {
+	p, t := l.player, l.course.Taken
+	t.Since = p.Since
+	t.Playing = p.Doing() == player.Performing || p.Midway() || p.WhatIf() != ""
 }

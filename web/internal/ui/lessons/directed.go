@@ -12,14 +12,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// page is the parts of one page of a directed lesson.
-type page struct {
-	where   string
-	content []any
-	buttons []h.Node // the last is the primary one, which always leads on
-	more    []any
-}
-
 // directedCard returns one page of a directed lesson.
 func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	var p page
@@ -34,26 +26,19 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	case wire.Vary:
 		p = x.challengePage(l)
 	}
-	content := body(l.ID)
-	content.With(p.content...)
+	p.key = l.ID
+	p.title = l.Title
+	p.close = closeLesson()
 	if place, of := x.place(l.ID); place > 0 {
 		p.where = tr.T("Lesson %d of %d", place, of) + " · " + p.where
 	}
-	more := h.El("div", h.Key("more"), h.Class("row lesson-more"), x.Lists.allLessons())
-	more.With(p.more...)
-	more.Add(quiet(explore, tr.T("Explore")))
-	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), p.where))), content,
-		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), h.If(l.Step > wire.Predict,
-			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))), p.buttons), more,
+	p.buttons = h.List(h.If(l.Step > wire.Predict, back(true)), p.buttons)
+	p.more = []any{x.Lists.allLessons(), h.List(p.more...), quiet(explore, tr.T("Explore"))}
+	return h.List(p.nodes(),
 		// The style sheet puts it where no other button takes its place when the animation ends.
 		h.If(l.Directed.Playing && l.Step == wire.Act,
 			h.Button(action.InLesson(wire.LessonSkip), h.Key("skip"), h.Class("skip-animation"), tr.T("Skip the animation"))))
 }
-
-var (
-	onward  = action.InLesson(wire.LessonNext)
-	explore = action.InLesson(wire.LessonLeave) // leaves the lesson's cluster to the user
-)
 
 func (x *Index) stepPage(l *wire.LessonCard) page {
 	d, class, label := l.Directed, "task", tr.T("Continue")
@@ -63,7 +48,7 @@ func (x *Index) stepPage(l *wire.LessonCard) page {
 		if d.Step == d.Steps {
 			label = tr.T("Check answer")
 		}
-		p.more = []any{quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again"))}
+		p.more = []any{watchAgain()}
 	}
 	p.content = []any{h.El("div", h.Key("says"), h.Attr("aria-live", "polite"), x.colored(class, l.Act))}
 	p.buttons = h.List(primary(onward, label, !d.Playing || d.Beat != ""))
@@ -142,21 +127,6 @@ func (x *Index) finish(p *page, id string) {
 	p.buttons = append(p.buttons, primary(a, label, true))
 }
 
-func controls(l *wire.LessonCard) any {
-	list := h.El("div", h.Key("controls"), h.Class("lesson-controls"))
-	for _, c := range l.Controls {
-		list.Add(widget.Control(c))
-	}
-	return h.If(len(l.Controls) > 0, list)
-}
-
-func quiet(a action.Action, label string) h.Node { return h.Button(a, h.Class("quiet"), label) }
-
-func primary(a action.Action, label string, ready bool) h.Node {
-	return h.Button(a, h.Key("on"), h.Class("primary"), h.If(!ready, h.State("aria-disabled", true)), label,
-		widget.Kbd("N"))
-}
-
 func (x *Index) guideLink(id string) any {
 	e := x.find(id)
 	if e == nil || e.guide == "" || x.Guide == "" {
@@ -184,12 +154,8 @@ func verdict(l *wire.LessonCard, right string) h.Node {
 	for _, o := range l.Options {
 		if o.Held && varied {
 			p.With(h.El("b", tr.T("With these settings, the answer is:")), " ", widget.Inline(o.Text))
-		} else if o.Held && o.Chosen {
-			p.With(h.El("b", h.Class("right"), "✓ "+right), " ", widget.Inline(o.Text))
-		} else if o.Held && !answered(l) {
-			p.With(h.El("b", tr.T("The answer is:")), " ", widget.Inline(o.Text))
 		} else if o.Held {
-			p.With(h.El("b", tr.T("Not quite. The answer is:")), " ", widget.Inline(o.Text))
+			p.With(judgment(answered(l), o.Chosen, right), " ", widget.Inline(o.Text))
 		}
 	}
 	for _, o := range l.Options {

@@ -27,10 +27,13 @@ func body(key string) h.Node {
 		h.Attr("aria-labelledby", "drawer-title"))
 }
 
-func head(title string, below []h.Node) h.Node {
-	return h.El("div", h.Key("head"), h.Class("drawer-head"), h.El("h2", h.ID("drawer-title"), title),
-		widget.Close(action.CloseLessons, tr.T("Close the lesson")), below)
+func head(title string, below []h.Node) h.Node { return headWith(title, closeLesson(), below) }
+
+func headWith(title string, closeButton any, below []h.Node) h.Node {
+	return h.El("div", h.Key("head"), h.Class("drawer-head"), h.El("h2", h.ID("drawer-title"), title), closeButton, below)
 }
+
+func closeLesson() h.Node { return widget.Close(action.CloseLessons, tr.T("Close the lesson")) }
 
 // stepList shows which steps of a lesson are done.
 func stepList(steps []wire.CaptionStep) []h.Node {

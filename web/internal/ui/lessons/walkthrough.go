@@ -16,28 +16,26 @@ import (
 // WalkthroughCard returns the drawer's contents for a walkthrough. Editor is the address of the editor.
 func (x *Index) WalkthroughCard(l *wire.LessonCard, p *slide.Page, editor string) []h.Node {
 	s := &p.Slide
-	where := tr.T("Walkthrough")
+	card := page{key: l.ID, title: l.Title, close: h.List(), where: tr.T("Walkthrough")}
 	if s.Step > 0 {
-		where = tr.T("Step %d of %d", s.Step, s.Steps)
+		card.where = tr.T("Step %d of %d", s.Step, s.Steps)
 	}
-	top := h.El("div", h.Key("head"), h.Class("drawer-head"), h.El("h2", h.ID("drawer-title"), l.Title),
-		h.If(!p.Following, widget.Close(action.CloseLessons, tr.T("Close the walkthrough"))),
-		h.El("small", h.Class("where"), where))
-
-	content := body(l.ID)
-	content.With(slideText(p), h.If(s.Phase == slide.Asking, slideOptions(p)),
+	card.content = []any{slideText(p), h.If(s.Phase == slide.Asking, slideOptions(p)),
 		h.If(p.Problem != "", h.El("p", h.Key("problem"), h.Class("warn"), h.Role("alert"), p.Problem)),
-		controls(l), slideButtons(p), slideOutput(s))
-	if p.Following {
-		return h.List(top, content)
+		controls(l), slideButtons(p), slideOutput(s)}
+	if p.Following { // A student has nothing to press.
+		return card.nodes()
 	}
 
-	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		quiet(explore, tr.T("Explore")),
+	card.close = widget.Close(action.CloseLessons, tr.T("Close the walkthrough"))
+	if s.Steps > 0 {
+		card.buttons = h.List(back(p.CanGoBack), slideOnward(p))
+	}
+	card.more = []any{quiet(explore, tr.T("Explore")),
 		h.If(!x.Lists.NewTab, quiet(action.Present, tr.T("Present"))),
 		x.Lists.link(editor+p.Fragment, tr.T("Edit a copy")),
-		h.If(s.Step > 0 && s.Phase == slide.Played, quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again"))))
-	return h.List(top, content, slideFoot(p), more)
+		h.If(s.Step > 0 && s.Phase == slide.Played, watchAgain())}
+	return card.nodes()
 }
 
 // longText is the number of bytes from which a projector needs a smaller font.
@@ -90,12 +88,7 @@ func slideAnswer(p *slide.Page) []h.Node {
 	if q == nil || len(q.Correct) == 0 {
 		return nil
 	}
-	lead := h.El("b", tr.T("The answer is:"))
-	if slices.Contains(q.Correct, p.Chosen) {
-		lead = h.El("b", h.Class("right"), "✓ "+tr.T("You predicted correctly:"))
-	} else if p.Chosen != "" {
-		lead = h.El("b", tr.T("Not quite. The answer is:"))
-	}
+	lead := judgment(p.Chosen != "", slices.Contains(q.Correct, p.Chosen), tr.T("You predicted correctly:"))
 	return h.List(h.El("p", h.Key("outcome"), h.Class("outcome"), h.El("small", widget.Inline(q.Text)), " ", lead, " ",
 		widget.Inline(strings.Join(q.Correct, " / "))))
 }
@@ -122,7 +115,7 @@ func slideOutput(s *slide.Slide) any {
 	return transcript(&d, false)
 }
 
-func slideFoot(p *slide.Page) any {
+func slideOnward(p *slide.Page) h.Node {
 	label, ready := tr.T("Next"), p.Next != ""
 	switch p.Slide.Phase {
 	case slide.Asking:
@@ -131,8 +124,5 @@ func slideFoot(p *slide.Page) any {
 		label = tr.T("Skip the animation")
 		ready = true
 	}
-	back := h.Button(action.InLesson(wire.LessonBack), h.Key("back"), h.If(!p.CanGoBack, h.State("aria-disabled", true)),
-		tr.T("Back"), widget.Kbd("B"))
-	return h.If(p.Slide.Steps > 0,
-		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), back, primary(onward, label, ready)))
+	return primary(onward, label, ready)
 }

@@ -1,4 +1,4 @@
-package figure
+package figurescript
 
 import (
 	"fmt"
@@ -7,13 +7,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/shell"
 )
 
-// statementCache remembers parsed lines. The editor reads its whole script several times for each edit, and parsing an
+// Cache remembers parsed lines. The editor reads its whole script several times for each edit, and parsing an
 // etcdctl command takes about as long as simulating it. A nil cache remembers nothing.
-type statementCache map[string][]script.Statement
+type Cache map[string][]script.Statement
 
-const cachedLinesMost = 2000
+const maxCachedLines = 2000
 
-func (c statementCache) parse(text string, names script.Aliases) ([]script.Statement, error) {
+func (c Cache) parse(text string, names script.Aliases) ([]script.Statement, error) {
 	if c == nil {
 		return shell.ScriptFor(text, names)
 	}
@@ -26,7 +26,7 @@ func (c statementCache) parse(text string, names script.Aliases) ([]script.State
 	if err != nil {
 		return nil, err
 	}
-	if len(c) >= cachedLinesMost {
+	if len(c) >= maxCachedLines {
 		clear(c)
 	}
 	c[key] = statements

@@ -1,4 +1,4 @@
-package figure
+package figurescript
 
 import (
 	"regexp"
@@ -22,11 +22,11 @@ var (
 // joined returns a mistake if a script is one line that reads as several. Vue and minifiers join an element's lines,
 // and "put a 1 put b 2" would run without an error, because etcdctl ignores extra arguments.
 func joined(text string) error {
-	lines := slices.DeleteFunc(linesOf(text), func(l line) bool { return strings.TrimSpace(l.text) == "" })
+	lines := slices.DeleteFunc(linesOf(text), func(l line) bool { return strings.TrimSpace(l.Text) == "" })
 	if len(lines) != 1 {
 		return nil
 	}
-	words := shellWord.FindAllString(lines[0].text, 100) // The second line begins early, or not at all.
+	words := shellWord.FindAllString(lines[0].Text, 100) // The second line begins early, or not at all.
 	var starts []int
 	for i := 1; i < len(words); i++ {
 		if mayBeginLine(words[:i], words[i]) {
@@ -70,12 +70,12 @@ func isWholeLine(words []string) bool {
 		return len(words) > 1 // The value is on another line.
 	}
 	p, err := newProgram(walkthrough.Parse(text))
-	if err != nil || len(p.setup.lines) == 0 {
+	if err != nil || len(p.Setup.Lines) == 0 {
 		return err == nil
 	}
 	if r, _ := script.ParseLine(text); r.Refusal != nil { // as for "put key", which lacks its value
 		return false
 	}
-	_, err = p.compile(p.setup.lines, nil)
+	_, err = p.compile(p.Setup.Lines, nil)
 	return err == nil
 }

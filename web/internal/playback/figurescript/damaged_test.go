@@ -1,4 +1,4 @@
-package figure
+package figurescript
 
 import (
 	"os"
@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 )
 
 func TestJoinedLinesAreAMistake(t *testing.T) {
@@ -28,7 +30,7 @@ func TestJoinedLinesAreAMistake(t *testing.T) {
 		if err := joined(script); err != nil {
 			t.Errorf("%q: %v", script, err)
 		}
-		_, err := New(Spec{View: "keys", Script: " " + strings.ReplaceAll(script, "\n", " ") + " "})
+		_, err := Parse(" " + strings.ReplaceAll(script, "\n", " ") + " ")
 		if err == nil || !strings.Contains(err.Error(), "joined") {
 			t.Errorf("%q on one line: %v", script, err)
 		}
@@ -51,8 +53,8 @@ func TestOneCommandIsNotJoined(t *testing.T) {
 
 // The guide's figures were not written with this check in mind.
 func TestTheGuidesScriptsJoinedAndLineByLine(t *testing.T) {
-	files, _ := filepath.Glob("../../guide/en/*.md")
-	errorPages, _ := filepath.Glob("../../guide/en/errors/*.md")
+	files, _ := filepath.Glob("../../../../guide/en/*.md")
+	errorPages, _ := filepath.Glob("../../../../guide/en/errors/*.md")
 	fence, count := regexp.MustCompile("(?s)```figure[^\n]*\n(.*?)```"), 0
 	for _, file := range append(files, errorPages...) {
 		text, err := os.ReadFile(file)
@@ -93,9 +95,25 @@ func TestUndefinedNamesAreMistakes(t *testing.T) {
 		{"echo a b | while read x y; do echo $y; done", ""},
 		{"echo a b | awk '{print $NF}'", ""},
 	} {
-		_, err := New(Spec{View: "keys", Script: c[0]})
+		_, err := started(c[0])
 		if want := c[1]; (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %q", c[0], err, want)
 		}
 	}
+}
+
+// started returns a script whose setup has run.
+func started(text string) (*Script, error) {
+	p, err := Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	sc := &Script{Player: player.New(), Undoable: true}
+	if err := sc.Load(Spec{Script: text}, p); err != nil {
+		return nil, err
+	}
+	if err := sc.Start(); err != nil {
+		return nil, err
+	}
+	return sc, sc.Finish()
 }

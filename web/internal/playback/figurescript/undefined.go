@@ -1,4 +1,4 @@
-package figure
+package figurescript
 
 import (
 	"errors"
@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/internal/steps"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
@@ -19,31 +20,31 @@ var quotedName = regexp.MustCompile(`"\$\{?([A-Za-z_]\w*)`)
 
 // undefined returns a mistake for the first $name that no slider, choice or command defines. The shell would replace it
 // with nothing.
-func (p *program) undefined(list []instruction, defined []string) error {
+func (p *Program) undefined(list []steps.Line, defined []string) error {
 	for _, in := range list {
-		used, _ := in.variables()
+		used, _ := variablesOf(in)
 		for _, name := range used {
 			if !slices.Contains(defined, name) {
-				return in.mistake(p.notDefined(name))
+				return mistakeAt(in, p.notDefined(name))
 			}
 		}
 	}
 	return nil
 }
 
-// definedBy returns the shell variables that exist, or that some instructions set.
-func definedBy(list []instruction) []string {
+// definedBy returns the shell variables that exist, or that some lines set.
+func definedBy(list []steps.Line) []string {
 	defined := []string{"HOME", "PWD"}
 	for _, in := range list {
-		_, set := in.variables()
+		_, set := variablesOf(in)
 		defined = append(defined, set...)
 	}
 	return defined
 }
 
-func (p *program) notDefined(name string) string {
+func (p *Program) notDefined(name string) string {
 	var names []string
-	for _, v := range p.variables {
+	for _, v := range p.Variables {
 		names = append(names, "$"+v.Name)
 	}
 	if len(names) > 0 {
@@ -54,7 +55,7 @@ func (p *program) notDefined(name string) string {
 }
 
 // blame rewords a mistake such as `expected a number, not "$sise"`, whose real cause is the name.
-func (p *program) blame(err error) error {
+func (p *Program) blame(err error) error {
 	if m := (*Mistake)(nil); errors.As(err, &m) {
 		if name := quotedName.FindStringSubmatch(m.Text); name != nil && strings.Contains(m.Source, name[1]) {
 			m.Text = p.notDefined(name[1])
@@ -63,20 +64,20 @@ func (p *program) blame(err error) error {
 	return err
 }
 
-func (in instruction) variables() (used, set []string) {
-	if word, _ := walkthrough.FirstWord(in.text); word == "say" {
-		for _, match := range nameInCaption.FindAllStringSubmatch(withoutCode(in.text), -1) {
+func variablesOf(in steps.Line) (used, set []string) {
+	if word, _ := walkthrough.FirstWord(in.Text); word == "say" {
+		for _, match := range nameInCaption.FindAllStringSubmatch(withoutCode(in.Text), -1) {
 			used = append(used, match[1])
 		}
 	}
 	var text string
-	switch s := in.statement.(type) {
+	switch s := in.Statement.(type) {
 	case script.Do:
 		if lines, is := s.Command.(script.Shell); is {
 			text = lines.Text
 		}
 	case script.At: // No shell reads it, so the name would be taken as text.
-		_, rest := walkthrough.FirstWord(in.text)
+		_, rest := walkthrough.FirstWord(in.Text)
 		_, text = walkthrough.FirstWord(rest)
 	}
 	if program, err := shell.Read(text); text != "" && err == nil {
