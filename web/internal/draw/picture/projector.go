@@ -8,7 +8,13 @@ import (
 // projectedScale magnifies a picture for a lecture hall, so that the smallest text is 22 px high on a screen that is
 // 1920 px wide. A smaller projector gets as much as the wide layout allows.
 func projectedScale(size scene.Size) float64 {
-	scale := max(LeastProjected(size), min(size.W/820, size.H/450, 1.25))
+	// A picture grows up to maxScale as long as that leaves the view this much room, in drawing units.
+	const (
+		minLayoutWidth  = 820 // more than Narrow, so the view keeps its wide layout
+		minLayoutHeight = 450
+		maxScale        = 1.25
+	)
+	scale := max(LeastProjected(size), min(size.W/minLayoutWidth, size.H/minLayoutHeight, maxScale))
 
 	// Beside the text of a puzzle or a drill, the stage has only a part of a large screen's width.
 	const (
@@ -23,7 +29,11 @@ func projectedScale(size scene.Size) float64 {
 }
 
 // LeastProjected returns the smallest scale at which a hall can read a picture of a size.
-func LeastProjected(size scene.Size) float64 { return max(1, min(size.W/1040, size.H/390)) }
+func LeastProjected(size scene.Size) float64 {
+	// A picture that exceeds this size in both directions has to be magnified in proportion.
+	const maxUnscaledWidth, maxUnscaledHeight = 1040, 390
+	return max(1, min(size.W/maxUnscaledWidth, size.H/maxUnscaledHeight))
+}
 
 // smaller returns the next scale to try. It does not step over the least one that a hall can read.
 func smaller(scale, readable float64) float64 {
@@ -55,7 +65,7 @@ func drawProjected(view func(*Canvas), f *wire.Frame, room Room, previous *Pictu
 			c.Area.X, c.Area.W = tightSide, c.Size.W-2*tightSide
 		}
 		c.fill(view)
-		if c.Size.H*scale <= room.Size.H+0.5 || c.Zoomed || tight && scale <= 1 {
+		if c.Size.H*scale <= room.Size.H+maxOverflow || c.Zoomed || tight && scale <= 1 {
 			return c
 		}
 

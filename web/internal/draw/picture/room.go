@@ -8,6 +8,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
+// maxOverflow is how many pixels a picture may be taller than its room and still count as fitting.
+const maxOverflow = 0.5
+
 // Room is the space that a wrapper gives a view.
 type Room struct {
 	Size    scene.Size // in CSS pixels; a figure whose height is 0 is as tall as it needs to be
@@ -36,9 +39,10 @@ func Draw(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canv
 
 // drawWhole draws a whole view, and shrinks it until it fits unless the room scrolls.
 func drawWhole(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canvas {
+	const maxTries, enlargement = 8, 1.15 // Each try lays the view out for a larger size.
 	size, c := room.Size, NewCanvas(f, room.Size, previous).fill(view)
-	for tries := 0; !room.Scrolls && tries < 8 && c.Size.H*c.Scale > size.H+0.5; tries++ {
-		size = scene.Size{W: size.W * 1.15, H: size.H * 1.15}
+	for tries := 0; !room.Scrolls && tries < maxTries && c.Size.H*c.Scale > size.H+maxOverflow; tries++ {
+		size = scene.Size{W: size.W * enlargement, H: size.H * enlargement}
 		c = NewCanvas(f, size, nil).fill(view)
 	}
 	return c
@@ -67,6 +71,7 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 		})
 		f = &still
 	}
+
 	const leastHeight, leastScale, mostScale = 330, 0.7, 3
 	leastWidth := NarrowFigure + 20 + room.Figure.Wider
 	size, scale := room.Size, 1.0
@@ -81,13 +86,14 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 	if f.Story.Presenting {
 		readable = LeastProjected(size)
 	}
+
 	for ; ; scale, previous = max(smaller(scale, readable), leastScale), nil {
 		foot := 0.0
 		if room.Figure.Foot != nil {
 			foot = room.Figure.Foot(size.W / scale)
 		}
 		c := NewFigure(f, scene.Size{W: size.W / scale, H: max(size.H/scale-foot, 1)}, previous, *room.Figure).fill(view)
-		if (c.Size.H+foot)*scale <= size.H+0.5 || scale == leastScale {
+		if (c.Size.H+foot)*scale <= size.H+maxOverflow || scale == leastScale {
 			c = centered(c, view)
 			c.Scale, c.Size.H = scale, max(c.Size.H+foot, size.H/scale)
 			c.Scroll = nil
@@ -103,11 +109,12 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 
 // centered draws a figure again, lower down, if it has left much of its room empty. It does not sink while it plays.
 func centered(c *Canvas, view func(*Canvas)) *Canvas {
+	const minInset = 12
 	inset := math.Floor((c.room - c.Size.H) / 2)
 	if c.Previous != nil && c.Frame.Playback.Playing {
 		inset = min(inset, c.Previous.inset)
 	}
-	if inset < 12 || c.Network != nil { // A network fills its room.
+	if inset < minInset || c.Network != nil { // A network fills its room.
 		return c
 	}
 	lower := NewFigure(c.Frame, scene.Size{W: c.Size.W, H: c.room}, c.Previous, *c.Figure)

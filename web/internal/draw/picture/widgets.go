@@ -46,24 +46,27 @@ func (c *Canvas) ClickableMachine(name, id string, box scene.Rect, label string,
 // PillHeight is the height of a pill.
 const PillHeight = 26
 
+const pillTextSize = 12.5
+
 // PillWidth returns the width of the pill for a text.
-func PillWidth(text string) float64 { return Strong.Sized(12.5).Width(text) + 22 }
+func PillWidth(text string) float64 { return Strong.Sized(pillTextSize).Width(text) + 22 }
 
 // Pill draws a short text on a rounded background, with its left end at x and its middle at y.
 func (c *Canvas) Pill(x, y float64, text string, p Paint, ink Color) scene.Rect {
 	box := scene.Rect{X: x, Y: y - PillHeight/2, W: PillWidth(text), H: PillHeight}
 	c.Box(box, PillHeight/2, p)
-	c.Write(x+box.W/2, y, text, Strong.Sized(12.5).In(ink).Centered())
+	c.Write(x+box.W/2, y, text, Strong.Sized(pillTextSize).In(ink).Centered())
 	return box
 }
 
 // Choices draws a row of pills of which one is chosen, wrapping if necessary, and returns where it ends.
 func (c *Canvas) Choices(id string, box scene.Rect, chosen int, choices []action.Control) float64 {
+	const pillGap = 8
 	x, y := box.X, box.Y+PillHeight/2
 	for i, choice := range choices {
 		label := c.namedIn(box.W-PillWidth(""), choice.Label, Strong)
-		if x > box.X && x+PillWidth(label) > box.X+box.W {
-			x, y = box.X, y+PillHeight+8
+		if x > box.X && x+PillWidth(label) > box.X+box.W { // The first pill of a row never wraps.
+			x, y = box.X, y+PillHeight+pillGap
 		}
 		p, ink := Paint{Fill: Panel, Stroke: Edge, Width: 1}, Ink
 		if i == chosen {
@@ -73,14 +76,15 @@ func (c *Canvas) Choices(id string, box scene.Rect, chosen int, choices []action
 		c.Begin(name)
 		pill := c.Pill(x, y, label, p, ink)
 		c.Clickable(name, pill, choice.Label, choice.Action)
-		x += pill.W + 8
+		x += pill.W + pillGap
 	}
 	return y + PillHeight/2
 }
 
 // Invitation fills a box that has nothing to show yet: it explains the subject and offers an example.
 func (c *Canvas) Invitation(box scene.Rect, title, explanation string, example action.Control) {
-	width, middle := min(box.W, 480), box.X+box.W/2
+	const maxTextWidth = 480
+	width, middle := min(box.W, maxTextWidth), box.X+box.W/2
 	head, body := Title.Sized(20).Centered(), Body.Sized(15).In(Muted).Centered()
 	height := float64(len(head.Wrap(title, width)))*head.LineHeight() +
 		float64(len(body.Wrap(explanation, width)))*body.LineHeight() + 72

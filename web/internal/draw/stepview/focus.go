@@ -75,7 +75,7 @@ func Mentioned(card *wire.LessonCard) (words []string) {
 		return nil
 	}
 	for i, piece := range strings.Split(card.Observe+" "+card.Question+card.Act, "`") {
-		if i%2 == 0 {
+		if i%2 == 0 { // This piece is prose, and the odd ones are between backticks.
 			words = append(words, slices.DeleteFunc(strings.FieldsFunc(piece, separates),
 				func(word string) bool { return !IsMachine(word) })...)
 		} else if piece != "" && !strings.Contains(piece, " ") {
@@ -119,6 +119,8 @@ func mention(c *picture.Canvas, words []string) {
 				if rank < 0 {
 					continue
 				}
+
+				// Doubling leaves room for a tiebreaker: the machine's own shape wins, or for other words a bright one.
 				rank *= 2
 				if c.Shapes[i].ID == word || !IsMachine(word) && !strings.Contains(c.Shapes[i].Class, "dimmed") {
 					rank++
@@ -141,6 +143,7 @@ func mention(c *picture.Canvas, words []string) {
 // locate looks for a word in the last of some parts. It returns the box that the word labels with rank 1, or else just
 // the word with rank 0. The rank is -1 if the word is not there.
 func locate(word string, parts []part) (at part, rank int) {
+	const maxLabeledWidth = 200 // A box of this width or more is not highlighted as a whole.
 	label := parts[len(parts)-1]
 	if strings.Contains(label.text, " = ") {
 		word = strings.Replace(word, "=", " = ", 1)
@@ -153,7 +156,7 @@ func locate(word string, parts []part) (at part, rank int) {
 		W: label.font.Width(word), H: label.box.H}, 1)}
 	for _, p := range slices.Backward(parts) {
 		if p.text == "" && p.box.Overlaps(at.box) {
-			if p.box.W < 200 && (label.text == word || !IsMachine(word) && strings.Contains(label.text, "=")) {
+			if p.box.W < maxLabeledWidth && (label.text == word || !IsMachine(word) && strings.Contains(label.text, "=")) {
 				return p, 1
 			}
 			at.fill = p.fill

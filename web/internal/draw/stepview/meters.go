@@ -9,6 +9,11 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
+const (
+	meterLabelPadding = 12 // the width that a label leaves free in its tile
+	meterValuePadding = 8  // likewise for a value
+)
+
 func metersHeight(meters []wire.Meter, width float64) float64 {
 	if meters == nil {
 		return 0
@@ -30,7 +35,7 @@ func tileWidth(meters []wire.Meter, width float64) float64 {
 
 func labelLines(meters []wire.Meter, width float64) (lines int) {
 	for _, m := range meters {
-		lines = max(lines, len(picture.Small.Wrap(m.Label, tileWidth(meters, width)-12)))
+		lines = max(lines, len(picture.Small.Wrap(m.Label, tileWidth(meters, width)-meterLabelPadding)))
 	}
 	return lines
 }
@@ -42,23 +47,25 @@ func drawMeters(c *picture.Canvas, meters []wire.Meter, box scene.Rect) {
 		tile.X = box.X + float64(i)*(tile.W+gap)
 		c.Begin("meter " + strconv.Itoa(i))
 		c.Box(tile, 10, picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1})
+
 		value, style, before, old := cmp.Or(m.Value, "–"), picture.Title.Sized(20), "", picture.Note.Sized(14)
 		if m.Before != "" && m.Before != m.Value {
 			style = style.In(picture.DataInk)
-			if old.Width(m.Before+" → ")+style.Width(value) < tile.W-8 {
+			if old.Width(m.Before+" → ")+style.Width(value) < tile.W-meterValuePadding {
 				before = m.Before + " → "
 			}
 		}
-		if style.Width(value) > tile.W-8 {
+		if style.Width(value) > tile.W-meterValuePadding {
 			style = style.Sized(12.5)
 		}
-		value = style.Fit(value, tile.W-8)
+		value = style.Fit(value, tile.W-meterValuePadding)
+
 		x, y := tile.X+(tile.W-old.Width(before)-style.Width(value))/2, tile.Y+tile.H-18
 		if inline(meters, box.W) {
 			x += picture.Note.Width(m.Label)/2 + 6
 			c.Write(x-12, y+1, m.Label+":", picture.Note.Right())
 		} else {
-			c.Paragraph(tile.X+tile.W/2, tile.Y+4, tile.W-12, m.Label, picture.Small.Centered())
+			c.Paragraph(tile.X+tile.W/2, tile.Y+4, tile.W-meterLabelPadding, m.Label, picture.Small.Centered())
 		}
 		c.Write(x, y+1, before, old)
 		c.Write(x+old.Width(before), y, value, style)

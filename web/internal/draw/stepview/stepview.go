@@ -99,6 +99,7 @@ func offered(d *wire.Directed, shape string) (offers []wire.Offer) {
 
 // offer outlines the shapes that have commands. A click takes a step at once, and opens a menu in a challenge.
 func offer(c *picture.Canvas, d *wire.Directed) {
+	const minTouchHeight = 32
 	for _, shape := range c.Shapes {
 		offers := offered(d, shape.ID)
 		if offers == nil {
@@ -119,6 +120,7 @@ func offer(c *picture.Canvas, d *wire.Directed) {
 				spot.Label = tr.T("Commands: %s", cmp.Or(machineIn(shape.ID), shape.ID))
 			}
 		}
+
 		c.Begin("offer " + shape.ID)
 		margin := 3.0
 		if strings.HasPrefix(shape.Class, "member") { // clear of its election timer
@@ -127,7 +129,7 @@ func offer(c *picture.Canvas, d *wire.Directed) {
 		c.Box(grown(body.box, margin), body.radius+margin, picture.Paint{Stroke: picture.Data, Width: 2.5})
 		c.Shapes[len(c.Shapes)-1].Class = class
 		if shape.ID != Handle {
-			spot.Box = grown(spot.Box, max(32-spot.Box.H, 0)/2) // for a finger
+			spot.Box = grown(spot.Box, max(minTouchHeight-spot.Box.H, 0)/2)
 			c.Spots = append(c.Spots, spot)
 		}
 	}

@@ -18,6 +18,7 @@ const (
 	outputMost     = 3 // lines of each command
 	challengeLines = 3
 	promptRoom     = 36.0
+	minCardLines   = 2 // in a card that has no button
 )
 
 // terminal is the latest commands and their answers, broken into lines.
@@ -51,18 +52,22 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 		return t
 	}
 	if t.prompt == "" {
-		t.least = 2
+		t.least = minCardLines
 	} else if f.Lesson.Step != wire.Vary {
 		return t
 	}
+
 	kept := linesMost
 	if f.Lesson.Step == wire.Vary { // The view must not move between two clicks.
 		kept, t.least = challengeLines, challengeLines
 	}
+
+	const sideMargins = 40 // The function column leaves this much of a wide figure free.
+	narrow := width < picture.NarrowFigure-sideMargins
 	var starts []int // the lines on which a command begins
 	joins := false   // Events in a row share a line.
 	for _, line := range d.Recent {
-		if width < picture.NarrowFigure-40 && drawnByView(f, &line) {
+		if narrow && drawnByView(f, &line) {
 			continue
 		}
 		if line.Event && joins && t.x+picture.Body.Width(line.Shown)+24 <= t.width {
@@ -87,6 +92,8 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 		t.answer(&line, min(outputMost, kept-1))
 		joins = line.Event && line.Output == nil
 	}
+
+	// Keep the newest lines, starting where a command begins if one begins among them.
 	first := max(len(t.lines)-kept, 0)
 	if i, _ := slices.BinarySearch(starts, first); i < len(starts) {
 		first = starts[i]
@@ -157,7 +164,7 @@ func (t *terminal) height() float64 {
 	case t.prompt == "":
 		return t.cardHeight() + gap
 	case t.least == 0:
-		return 2*lineHeight + 2*padding + gap
+		return minCardLines*lineHeight + 2*padding + gap
 	}
 	return t.cardHeight() + promptRoom + 2*gap + 4
 }

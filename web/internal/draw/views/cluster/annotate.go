@@ -28,12 +28,14 @@ func (m *Model) annotate(c *picture.Canvas) {
 	if c.Has("clock") && !c.Fits() { // An election needs no clients.
 		f.Clients = slices.DeleteFunc(f.Clients, func(x wire.Client) bool { return x.Activity == tr.T("idle") })
 	}
+
+	inDocument := !c.Fits()
 	leader := inspect.Leader(&f)
 	for i := range f.Members {
 		switch x := &f.Members[i]; {
 		case !x.Up && m.Rows[i].Doomed > 0: // "Kept" would contradict the entry that is marked as lost.
 			x.Note.Brief = tr.N(int(x.Last), "%d entry on disk", "%d entries on disk", x.Last)
-		case !x.Up && c.Has("clock") && !c.Fits():
+		case !x.Up && c.Has("clock") && inDocument:
 			x.Note = wire.Note{}
 		case !x.Up:
 		case x.Believes:
@@ -47,14 +49,14 @@ func (m *Model) annotate(c *picture.Canvas) {
 			x.Note.Brief = tr.T("voted for itself")
 		case c.Has("votes") && x.Vote != "":
 			x.Note.Brief = tr.T("voted for %s", x.Vote)
-		case x.Role == wire.RoleLeader && !c.Fits() && m.firstTimeout == x.Name:
+		case x.Role == wire.RoleLeader && inDocument && m.firstTimeout == x.Name:
 			x.Note.Brief = tr.T("timed out first")
-		case x.Role == wire.RoleLeader && !c.Fits() && slices.ContainsFunc(f.Timeline.Spans, func(s wire.Span) bool {
+		case x.Role == wire.RoleLeader && inDocument && slices.ContainsFunc(f.Timeline.Spans, func(s wire.Span) bool {
 			return s.Leader != "" && s.Term < x.Term && s.To >= max(c.Figure.Since, f.Playback.Now-int64(recently))
 		}):
 			x.Note.Brief = tr.T("newly elected")
 		case !c.Has("clock") || x.Role != wire.RoleFollower:
-		case (leader == nil || !c.Fits() && m.firstTimeout != leader.Name) && x.Timer.Timeout > 0:
+		case (leader == nil || inDocument && m.firstTimeout != leader.Name) && x.Timer.Timeout > 0:
 			left := tr.Span(max(x.Timer.Timeout-x.Timer.Elapsed, 0))
 			x.Note.Brief = tr.T("times out in %s", left)
 			if c.IsNarrow() {

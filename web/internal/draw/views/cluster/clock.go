@@ -16,6 +16,12 @@ import (
 
 const clockHeight = 100.0
 
+// minClockLength is the least time that the axis shows after its zero.
+const minClockLength = 2500 * sim.Millisecond
+
+// maxHandover is how long the cluster can lack a leader before the clock shows that as an outage.
+const maxHandover = 10 * sim.Millisecond
+
 // recently is how long a figure comments on an election.
 const recently = 10 * sim.Second
 
@@ -48,9 +54,10 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 			zero = spans[i].From
 		}
 	}
-	length := max(int64(2500*sim.Millisecond), (now-zero)*6/5)
+
+	length := max(int64(minClockLength), (now-zero)*6/5)
 	if last := len(spans) - 1; !c.Fits() && last >= 0 && spans[last].Leader != "" { // A figure may play on and on.
-		length = max(int64(2500*sim.Millisecond), (spans[last].From-zero)*6/5)
+		length = max(int64(minClockLength), (spans[last].From-zero)*6/5)
 	}
 	axis := picture.Axis{Low: -length / 3, High: length, Start: box.X, End: box.X + box.W}
 	track := scene.Rect{X: box.X, Y: box.Y + 26, W: box.W, H: 38}
@@ -58,6 +65,7 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 	c.Box(track, 6, picture.Paint{Fill: picture.Soft})
 	ticks := slices.DeleteFunc(axis.Ticks(64), func(t int64) bool { return t < 0 || t == length })
 	c.TickLabels(axis, track.Y+track.H+12, ticks, picture.Duration)
+
 	for _, s := range spans {
 		bar, to := track, min(s.To, now)
 		if to-zero <= axis.Low {
@@ -69,7 +77,7 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 			c.Box(bar, 4, picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad})
 			if label := tr.T("no leader for %s ms", tr.Grouped((to-s.From)/1000)); s.From == zero {
 				ink := picture.Bad
-				if to < now && to-s.From < int64(10*sim.Millisecond) { // A handover is no outage.
+				if to < now && to-s.From < int64(maxHandover) { // A handover is no outage.
 					ink = picture.Good
 					if to-s.From < int64(sim.Millisecond) {
 						label = tr.T("no leader for under 1 ms")
@@ -86,7 +94,7 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 		if max(style.Width(leads), style.Width(term)) > bar.W-4 {
 			x = bar.X + bar.W + 6
 			style = picture.Strong.Sized(12)
-			if to < now {
+			if to < now { // The next span is where the label would go.
 				continue
 			}
 		}

@@ -19,6 +19,15 @@ const (
 	sideGap    = 12.0 // between the rows of a partition's sides
 	logHead    = 42.0 // for the terms and the indexes
 	logMargins = logHead + 50
+
+	logGutter       = 42 // the width of the members' circles, left of the cells
+	appliedGap      = 14 // between the cells and the column of applied values
+	maxLogRow       = 98
+	maxAppliedWidth = 150
+
+	minRoomForHeading = 180 // the height that the log needs, beyond its rows, to have a heading
+	minRoomForApplied = 420 // the width that the log needs to have the column of applied values
+	minTwoLineApplied = 40  // the height from which an applied value has its revision below it
 )
 
 // drawnLog is the log as it was last drawn. Most frames change only messages and timers.
@@ -62,7 +71,7 @@ func (g *grid) cell(row, column int) scene.Rect {
 func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	rows := float64(len(m.Rows))
 	corner := tr.T("log")
-	if box.H >= rows*leastRow+180 {
+	if box.H >= rows*leastRow+minRoomForHeading {
 		corner = tr.T("entry")
 		about := tr.T("The leader commits an entry once a majority confirms it.")
 		if long := about + " " + tr.T("Each new leader starts a new term."); picture.Note.Width(long) <= box.W {
@@ -72,6 +81,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 		}
 		box = c.Heading(box, tr.T("Replicated log"), about)
 	}
+
 	var names []string
 	for i := range m.Rows {
 		names = append(names, m.Rows[i].Name)
@@ -80,13 +90,14 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	if c.Has("log") && !c.Fits() && len(sides) == len(c.Frame.Groups) { // Without a network to match, rows stay put.
 		order.Sort(sides, slices.Compare)
 	}
+
 	free := box.H - logMargins - float64(len(sides)-1)*sideGap
-	g := grid{left: box.X + 42 + c.NameRoom(), height: min(max(free/rows, leastRow), 98),
+	g := grid{left: box.X + logGutter + c.NameRoom(), height: min(max(free/rows, leastRow), maxLogRow),
 		tops: make([]float64, len(m.Rows))}
 	g.top = box.Y + logHead + max(free-rows*g.height, 0)/2
 	bottom := g.top
 	for i, side := range sides {
-		if i > 0 && i < len(c.Frame.Groups) {
+		if i > 0 && i < len(c.Frame.Groups) { // Members that joined later are on no side, so they get no cut.
 			c.BeginAt("log cut "+side[0], box.X, bottom)
 			c.Line(box.X, bottom+sideGap/2, box.X+box.W, bottom+sideGap/2, picture.Paint{Stroke: picture.Bad, Width: 2,
 				Dashed: true})
@@ -99,10 +110,11 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 			bottom += g.height
 		}
 	}
+
 	room := box.X + box.W - g.left + cellGap
-	if room >= 420 && c.Has("applied") {
-		g.applied = min(room*0.24, 150)
-		room -= g.applied + 14
+	if room >= minRoomForApplied && c.Has("applied") {
+		g.applied = min(room*0.24, maxAppliedWidth)
+		room -= g.applied + appliedGap
 	}
 	g.columns = max(int(room/leastCell), 2)
 	if !c.Fits() { // The model has no more while the run plays fast.
@@ -183,7 +195,7 @@ func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom fl
 			picture.Paint{Fill: picture.DataSoft})
 	}
 	c.Begin("log head")
-	c.WriteIn(g.left-42, g.top-10, 42, corner, picture.Small)
+	c.WriteIn(g.left-logGutter, g.top-10, logGutter, corner, picture.Small)
 	if m.startup(g) {
 		first := g.cell(0, 0)
 		c.Write(first.X+first.W/2, g.top-10, "1–"+text.Decimal(int64(m.First-1)), picture.Tick.Centered())
@@ -270,7 +282,7 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 	}
 	if g.applied > 0 {
 		card := g.cell(i, g.columns)
-		card.X, card.W = card.X+14-cellGap, g.applied
+		card.X, card.W = card.X+appliedGap-cellGap, g.applied
 		row.drawApplied(c, card)
 	}
 	for _, index := range m.shown(g) {
@@ -302,7 +314,7 @@ func (r *Row) drawApplied(c *picture.Canvas, card scene.Rect) {
 		c.WriteIn(x, middle, width, readings.Absence(c.Frame, r.Name), picture.Small.In(picture.Bad))
 	case r.Applied.Head == "":
 		c.WriteIn(x, middle, width, tr.T("no keys yet"), picture.Small)
-	case card.H < 40:
+	case card.H < minTwoLineApplied:
 		c.WriteIn(x, middle, width, r.Applied.Head+r.Applied.Tail, picture.Code.Sized(12))
 	default:
 		c.WriteIn(x, middle-9, width, r.Applied.Head+r.Applied.Tail, picture.Code)

@@ -110,8 +110,10 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	for _, h := range inspect.Running(w) {
 		m.Running = append(m.Running, h.String())
 	}
-	const inSight = 5                                     // entries
-	_, bursts := readings.RecentRequests(w, 2*sim.Second) // Real programs write several entries at a time.
+
+	const inSight = 5 // entries
+	const burstWindow = 2 * sim.Second
+	_, bursts := readings.RecentRequests(w, burstWindow) // Real programs write several entries at a time.
 	m.Racing = fast && len(m.Rows) > 0 && (log.First > m.First+inSight || bursts > inSight)
 	m.First, m.Rows, m.Labels, m.drawn = log.First, nil, nil, drawnLog{}
 	m.Rejected = rejected(w, m.First)
@@ -123,6 +125,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if lens.Sliders && !inLesson {
 		m.Tuning = tuning(w)
 	}
+
 	labels := map[[2]uint64]int{}
 	for i, from := range log.Rows {
 		member := w.Members()[i]

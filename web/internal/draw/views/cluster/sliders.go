@@ -39,6 +39,7 @@ func (s Setting) text() string {
 	return milliseconds(cmp.Or(s.Most, s.Usual))
 }
 
+// milliseconds writes a duration in ms, rounded down to two decimals.
 func milliseconds(t sim.Time) string { return tr.Fraction(int64(t/10*10), 1000) + " ms" }
 
 func tuning(w *world.World) *Tuning {
@@ -62,9 +63,10 @@ const slidersHeight = 52.0
 
 // offerSliders places the sliders side by side in a box.
 func (t *Tuning) offerSliders(c *picture.Canvas, box scene.Rect) {
+	const minWidthForLongLabels = 560
 	c.Sliders = []picture.Slider{loadSlider(c.Frame), t.delaySlider(), t.diskSlider()}
 	gap, labels := 32.0, [...]string{tr.T("Writes per second"), tr.T("Network delay"), tr.T("Disk fsync")}
-	if box.W < 560 {
+	if box.W < minWidthForLongLabels {
 		gap, labels = 14, [...]string{tr.T("Writes/s"), tr.T("Delay"), tr.T("Disk")}
 	}
 	width := (box.W - 2*gap) / 3
@@ -85,9 +87,10 @@ func addStop(s *picture.Slider, reached bool, label string, commands ...string) 
 func loadSlider(f *wire.Frame) (s picture.Slider) {
 	load := script.Load{Client: script.ClientName(min(2, len(f.Clients))), Update: "image"}
 	var others []string
+	const unlimited = math.MaxInt32 // stands for the rate of a load that sets none
 	total := 0
 	for i, l := range slices.DeleteFunc(slices.Clone(f.Loads), func(l wire.Load) bool { return l.Compacts }) {
-		total += cmp.Or(l.PerSecond, math.MaxInt32)
+		total += cmp.Or(l.PerSecond, unlimited)
 		if i == 0 {
 			load.Client, load.Update = script.Name(l.Client), l.Update
 		} else {
@@ -95,7 +98,7 @@ func loadSlider(f *wire.Frame) (s picture.Slider) {
 		}
 	}
 	s.Value = tr.Grouped(int64(total))
-	if total >= math.MaxInt32 {
+	if total >= unlimited {
 		s.Value = tr.T("max")
 	}
 	addStop(&s, true, "0", append(others, "load off --client "+string(load.Client))...)
