@@ -49,7 +49,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if leader == nil || n < 2 {
 		return
 	}
-	if w.Members()[n-1] == leader {
+	if w.Members()[n-1] == leader { // The follower is the last member that does not lead.
 		n--
 	}
 	m.leader, m.follower = inspect.Host(w, leader), sim.Member(n)
@@ -61,6 +61,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 			break
 		}
 	}
+
 	m.had, m.started = m.has, lens.Around
 	for j, seq := w.Journal(), max(w.Journal().First(), 1); seq < j.Next(); seq++ {
 		switch x := j.At(seq); {
@@ -76,6 +77,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
+	const minTickGap = 50
 	if m.leader == 0 {
 		c.Explain(tr.T("This picture needs a leader and a follower."))
 		return
@@ -84,17 +86,19 @@ func (m *Model) Draw(c *picture.Canvas) {
 	upper, lower := c.Area.Y+50, c.Area.Y+116
 	c.Begin("axis")
 	c.WriteIn(c.Area.X, c.Area.Y+6, 42, tr.T("entry"), picture.Small)
-	c.TickLabels(axis, c.Area.Y+6, axis.Ticks(50), tr.Grouped)
-	c.GridLines(axis, c.Area.Y+18, lower+30, axis.Ticks(50))
+	c.TickLabels(axis, c.Area.Y+6, axis.Ticks(minTickGap), tr.Grouped)
+	c.GridLines(axis, c.Area.Y+18, lower+30, axis.Ticks(minTickGap))
 	c.Member(c.Area.X+20, upper, 20, m.leader.String(), wire.RoleLeader)
 	c.Member(c.Area.X+20, lower, 20, m.follower.String(), inspect.MemberIn(c.Frame, m.follower).Role)
 	legend := c.Legend(lower + 44)
+
 	bar := func(y float64, from, to int64, paint picture.Paint, ink picture.Color, words ...string) {
 		if box := (scene.Rect{X: axis.At(from) + 1, Y: y - 22, W: axis.At(to) - axis.At(from) - 2, H: 44}); box.W > 0 {
 			c.Box(box, 7, paint)
 			style := picture.Strong.Sized(12.5).In(ink).Centered()
 			c.WriteFirst(box.X+box.W/2, y, box.W-4, style, words...)
-			if style.Width(words[0]) > box.W-4 && paint.Fill != picture.Data {
+			shortened := style.Width(words[0]) > box.W-4
+			if shortened && paint.Fill != picture.Data {
 				legend.Swatch(paint, words[0])
 			}
 		}
@@ -103,6 +107,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return picture.Paint{Fill: picture.Ground, Stroke: color, Dashed: true}
 	}
 	log := picture.Paint{Fill: picture.Data}
+
 	c.Begin("logs")
 	bar(upper, 0, m.dropped, hollow(picture.Edge), picture.Muted, tr.T("applied, then dropped from the log"),
 		tr.T("dropped"))
@@ -119,6 +124,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		tr.T("too old"))
 	bar(lower, max(m.has, m.dropped), m.last, hollow(picture.Data), picture.DataInk,
 		tr.T("missed, but still in the log"), tr.T("missed"))
+
 	logs := topic.CatchUp{Leader: m.leader, Follower: m.follower, Dropped: m.dropped, Last: m.last, Had: m.had, Has: m.has,
 		Snapshot: m.snapshot, Started: m.started}
 	c.Say(logs.Sentence().Plain())

@@ -16,6 +16,11 @@ import (
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
+const (
+	axisGutter   = 50 // the width of the vertical axis's labels
+	detailOffset = 54 // from the horizontal axis down to the detail
+)
+
 // View is the curve diagram.
 var View = viewdef.View{ID: "curve", Diagram: true, Pace: viewdef.Brisk, New: func() viewdef.Model { return &Model{} }}
 
@@ -67,6 +72,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		c.Explain(tr.T("No write completed at %s, so there is no latency to compare.", m.Slider.Names[i]))
 		return
 	}
+
 	title, value, name := tr.T("Write latency"), func(p Point) int64 { return p.P99 }, picture.Duration
 	y := picture.Axis{High: 1, Start: c.Area.Y + 240, End: c.Area.Y + 30}
 	if c.Has("throughput") {
@@ -78,7 +84,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	for i, p := range m.Points {
 		y.High, c.Text = max(y.High, value(p)*9/8), c.Text+" "+m.Slider.Names[i]+": "+name(value(p))+";"
 	}
-	plot := scene.Rect{X: c.Area.X + 50, Y: y.End, W: c.Area.W - 50, H: y.Start - y.End}
+
+	plot := scene.Rect{X: c.Area.X + axisGutter, Y: y.End, W: c.Area.W - axisGutter, H: y.Start - y.End}
 	step := plot.W / float64(len(m.Points))
 	x := picture.Axis{High: int64(len(m.Points) - 1), Start: plot.X + step/2, End: plot.X + plot.W - step/2}
 	c.Begin("axes")
@@ -92,20 +99,21 @@ func (m *Model) Draw(c *picture.Canvas) {
 	c.Reach(y.Start + 38)
 	if c.Has("throughput") {
 		m.drawBars(c, x, y, step)
-		m.drawDetail(c, y.Start+54)
+		m.drawDetail(c, y.Start+detailOffset)
 	} else {
 		m.drawLatency(c, x, y, step)
 	}
 }
 
 func (m *Model) drawBars(c *picture.Canvas, x, y picture.Axis, step float64) {
+	const barShare = 0.7 // of the distance from one bar to the next
 	for i, p := range m.Points {
 		at, top, paint, style := x.At(int64(i)), y.At(p.PerSecond), picture.Paint{Fill: picture.History}, picture.Small
 		if i == m.Slider.Chosen {
 			paint.Fill, style = picture.Data, style.Heavy().In(picture.DataInk)
 		}
 		c.BeginAt("bar "+strconv.Itoa(i), at, y.Start)
-		c.Box(scene.Rect{X: at - 0.35*step, Y: top, W: 0.7 * step, H: y.Start - top}, 5, paint)
+		c.Box(scene.Rect{X: at - barShare/2*step, Y: top, W: barShare * step, H: y.Start - top}, 5, paint)
 		c.WriteFirst(at, top-10, step, style.Centered().Haloed(), tr.Grouped(p.PerSecond))
 	}
 }
@@ -117,7 +125,7 @@ func (m *Model) drawLatency(c *picture.Canvas, x, y picture.Axis, step float64) 
 	}
 	if coping < len(m.Points) && m.Points[coping].disk.saturated() {
 		overload = tr.T("the disk is saturated")
-		m.drawBandwidth(c, y.Start+54)
+		m.drawBandwidth(c, y.Start+detailOffset)
 	}
 	c.Begin("curves")
 	if coping < len(m.Points) {
@@ -125,6 +133,7 @@ func (m *Model) drawLatency(c *picture.Canvas, x, y picture.Axis, step float64) 
 		c.Box(scene.Rect{X: left, Y: y.End, W: right - left, H: y.Start - y.End}, 4, picture.Paint{Fill: picture.SlowSoft})
 		c.Write(right, y.End-10, overload, picture.Strong.Sized(12.5).In(picture.Slow).Right())
 	}
+
 	var p50, p99 []scene.Point
 	for i, p := range m.Points {
 		p50 = append(p50, scene.Point{X: x.At(int64(i)), Y: y.At(p.P50)})
@@ -132,6 +141,7 @@ func (m *Model) drawLatency(c *picture.Canvas, x, y picture.Axis, step float64) 
 	}
 	c.Lines(picture.Paint{Stroke: picture.Muted, Dashed: true}, p50)
 	c.Lines(picture.Paint{Stroke: picture.Data, Width: 3, Round: true}, p99)
+
 	i := m.Slider.Chosen
 	c.BeginAt("cursor", p99[i].X, y.Start)
 	c.Line(p99[i].X, y.Start, p99[i].X, p99[i].Y, picture.Paint{Stroke: picture.Data, Width: 1})

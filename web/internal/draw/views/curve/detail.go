@@ -46,6 +46,7 @@ func (m *Model) drawDetail(c *picture.Canvas, top float64) {
 }
 
 func drawSample(c *picture.Canvas, writes []write, top float64) {
+	const minWidthPerLabel = 30
 	axis := picture.Axis{High: int64(sampleLength), Start: c.Area.X, End: c.Area.X + c.Area.W}
 	c.Begin("sample")
 	c.WriteIn(axis.Start, top+8, c.Area.W, tr.T("The client sends one write at a time"), picture.Strong)
@@ -58,7 +59,7 @@ func drawSample(c *picture.Canvas, writes []write, top float64) {
 			continue
 		}
 		c.Box(box, 3, picture.Paint{Fill: picture.Data})
-		if c.Area.W/float64(len(writes)) > 30 { // Otherwise only the outliers would have labels.
+		if c.Area.W/float64(len(writes)) > minWidthPerLabel { // Otherwise only the outliers would have labels.
 			c.WriteFirst(box.X+box.W/2, top+42, box.W-4, picture.Small.In(picture.OnData).Centered(), "put")
 		}
 	}
@@ -67,6 +68,7 @@ func drawSample(c *picture.Canvas, writes []write, top float64) {
 
 // drawCopies draws the leader above the members that it sends each write to.
 func drawCopies(c *picture.Canvas, voters int, top float64) {
+	const maxPitch = 84 // from one follower to the next
 	members, center := c.Frame.Members, c.Area.X+c.Area.W/2
 	leader := slices.IndexFunc(members, func(m wire.Member) bool { return m.Role == wire.RoleLeader })
 	c.Reach(top + 116)
@@ -76,7 +78,7 @@ func drawCopies(c *picture.Canvas, voters int, top float64) {
 	others := slices.Concat(members[:leader], members[leader+1:])
 	others = slices.DeleteFunc(others, func(m wire.Member) bool { return m.Standing != wire.IsMember })
 	for i, m := range others {
-		x := center + min(c.Area.W/float64(len(others)), 84)*(float64(i)-float64(len(others)-1)/2)
+		x := center + min(c.Area.W/float64(len(others)), maxPitch)*(float64(i)-float64(len(others)-1)/2)
 		c.Begin("copy " + m.Name)
 		c.Line(center, top+18, x, top+61, picture.Paint{Stroke: picture.Data, Width: 2})
 		c.Member(x, top+77, 16, m.Name, m.Role)

@@ -13,14 +13,17 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
+// maxPrefixBars is how many key prefixes get a bar.
+const maxPrefixBars = 4
+
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
-	if m.Shown < 0 || m.Revision <= 1 {
+	if m.Shown < 0 || m.Revision <= 1 { // An empty store is at revision 1.
 		m.invite(c)
 		return
 	}
 	bars := func(n int) float64 { return 30 + float64(n)*barRow }
-	prefixes := m.Usage.Prefixes[:min(len(m.Usage.Prefixes), 4)]
+	prefixes := m.Usage.Prefixes[:min(len(m.Usage.Prefixes), maxPrefixBars)]
 	if c.Figure != nil {
 		m.drawFigure(c)
 	} else if c.IsNarrow() {
@@ -80,6 +83,7 @@ func (m *Model) quota() string { return topic.Quota(m.Quota).String() }
 // scale returns the size that the pictures are scaled to. It does not shrink with the file, so that a defragmentation
 // is seen to shrink it.
 func (m *Model) scale() int64 {
+	const minScale = 4096 // bytes
 	largest := int64(1)
 	for _, s := range m.Size {
 		largest = max(largest, s.Value)
@@ -90,15 +94,23 @@ func (m *Model) scale() int64 {
 	if m.Quota > 0 && largest >= m.Quota/16 { // large enough to be seen on the scale of the quota
 		return max(m.Quota, largest)
 	}
-	scale := int64(4096)
+	scale := int64(minScale)
 	for scale < largest {
 		scale += scale / 4
 	}
 	return scale
 }
 
+// The widths from which the file's legend takes a single row.
+const (
+	minFigureLegend = 600
+	minLessonLegend = 560
+	minViewLegend   = 520
+)
+
 // drawFile returns where it ends.
 func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
+	const legendRow = 46
 	bottom := box.Y + box.H
 	title := tr.T("Database file of %s", m.Files[m.Shown].Name)
 	if m.Alarm {
@@ -110,15 +122,18 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 	box = c.Heading(box, title,
 		tr.T("Compaction frees the pages that hold history. Only defragmentation shrinks the file."))
 	box = m.drawGauge(c, box)
+
 	perRow, parts := 5, m.parts()
-	if box.W < 600 && (!c.Fits() || box.W < 560) && (c.Figure != nil || box.W < 520) {
+	wraps := box.W < minFigureLegend && (!c.Fits() || box.W < minLessonLegend) &&
+		(c.Figure != nil || box.W < minViewLegend)
+	if wraps {
 		perRow = 3
 	}
-	legend := float64((len(parts)+perRow-1)/perRow) * 46
+	legend := float64((len(parts)+perRow-1)/perRow) * legendRow
 	drawKey := func(i int) {
 		p := parts[i]
 		width := box.W / float64(perRow)
-		x, y := box.X+float64(i%perRow)*width, bottom-legend+float64(i/perRow)*46
+		x, y := box.X+float64(i%perRow)*width, bottom-legend+float64(i/perRow)*legendRow
 		swatch := scene.Rect{X: x + 1, Y: y + 3, W: 14, H: 14}
 		if i == remainingPart {
 			swatch = scene.Rect{X: x + 5, Y: y + 7, W: 6, H: 6}
@@ -146,12 +161,12 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 // drawSquares fills a box with a map of the file, and writes a note below it. Each part shares a shape with its
 // key in the legend, so that a lesson can point at both.
 func (m *Model) drawSquares(c *picture.Canvas, box scene.Rect, drawKey func(part int)) {
+	const wantedSquares, minStep, maxStep = 330, 14, 30
 	height, parts := box.H, m.parts()
-	step := min(max(math.Sqrt(box.W*height/330), 14), 30)
+	step := min(max(math.Sqrt(box.W*height/wantedSquares), minStep), maxStep)
 	columns, rows := int(box.W/step), max(int(height/step), 2)
 	if c.Fits() { // A square stands for as many bytes in every step of a lesson, whatever room is left.
-		columns = 35
-		rows = 8
+		columns, rows = 35, 8
 		if c.IsNarrow() && height > box.W/3 {
 			columns, rows = 28, 10
 		}
@@ -187,6 +202,7 @@ func (m *Model) drawSquares(c *picture.Canvas, box scene.Rect, drawKey func(part
 
 // drawGauge draws the file's share of the quota, and returns the rest of the box.
 func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) scene.Rect {
+	const warningPercent = 80
 	if m.Quota <= 0 {
 		return box
 	}
@@ -200,7 +216,7 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) scene.Rect {
 		label, color = tr.T("just over the quota"), picture.Bad
 	case percent >= 100:
 		color = picture.Bad
-	case percent >= 80:
+	case percent >= warningPercent:
 		color = picture.Slow
 	}
 	track := scene.Rect{X: box.X, Y: box.Y - 2, W: box.W - picture.Strong.Width(tr.T("under 1%% of the quota")) - 10,
@@ -248,13 +264,14 @@ func axisSize(bytes int64) string {
 }
 
 const (
-	barRow    = 26.0
-	tightBars = 3 // in a column of a tight layout
+	barRow      = 26.0
+	maxFileBars = 5 // in a column
+	tightBars   = 3 // in a column of a tight layout
 )
 
 // filesPerColumn spreads the members' files evenly over as few columns as possible.
 func (m *Model) filesPerColumn(c *picture.Canvas) int {
-	most := 5
+	most := maxFileBars
 	if c.Tight {
 		most = tightBars
 	}
@@ -276,6 +293,7 @@ func bar(c *picture.Canvas, row scene.Rect, name string, gutter float64, scale i
 
 // drawMembers compares the members' files, in several columns if there are many. It returns where it ends.
 func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
+	const nameGutter = 28
 	box = c.Heading(box, tr.T("Size of each member's file"), "")
 	box.Y -= 4
 	perColumn := m.filesPerColumn(c)
@@ -286,7 +304,7 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 		c.Begin("member " + file.Name)
 		if file.Size == 0 {
 			state := readings.Absence(c.Frame, file.Name)
-			bar(c, row, file.Name, 28, 1, state)
+			bar(c, row, file.Name, nameGutter, 1, state)
 			restart := action.Control{Label: tr.T("Restart %s", file.Name), Action: inspect.Play("restart " + file.Name)}
 			if i < len(c.Frame.Members) && c.Frame.Members[i].Unstarted {
 				restart = inspect.StartByHand(file.Name)
@@ -299,7 +317,7 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 		for _, e := range m.extents(i, row.W*float64(file.Size)/float64(m.scale())) {
 			parts = append(parts, m.partOf(e))
 		}
-		bar(c, row, file.Name, 28, m.scale(), tr.Size(file.Size), parts...)
+		bar(c, row, file.Name, nameGutter, m.scale(), tr.Size(file.Size), parts...)
 		label := tr.T("%s: %s, of which %s in use", file.Name, tr.Size(file.Size), tr.Size(file.InUse))
 		c.ClickableMachine(file.Name, "member "+file.Name, row, label, action.Menu{Title: file.Name, Items: []action.Control{
 			{Label: tr.T("Show its file"), Action: action.Adjust{Number: int64(i + 1)}},

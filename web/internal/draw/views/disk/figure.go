@@ -19,6 +19,12 @@ func (m *Model) Configure(option string) bool {
 }
 
 func (m *Model) drawFigure(c *picture.Canvas) {
+	const (
+		tallFile     = 250 // the file's usual height, with a legend of two rows
+		lowFile      = 214 // and with a legend of one row
+		stackedTrend = 264 // how far down the chart begins if it is below the file
+	)
+
 	if c.Has("chart") {
 		m.drawTrend(c, c.Area)
 		c.Reach(c.Area.Y + c.Area.H)
@@ -28,26 +34,28 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		c.Reach(m.drawFiles(c))
 		return
 	}
-	file, trend := c.Area, picture.Below(c.Area, c.Area.Y+264)
+
+	file, trend := c.Area, picture.Below(c.Area, c.Area.Y+stackedTrend)
 	if c.Has("trend") && !c.IsNarrow() {
 		file, trend = picture.Columns(c.Area, 0.55, 32)
 	}
-	file.H = 250
-	if file.W >= 600 {
-		file.H = 214
+	file.H = tallFile
+	if file.W >= minFigureLegend {
+		file.H = lowFile
 	}
 	trend.H = 226
 	if !c.IsNarrow() && !c.Has("members") && !c.Has("prefixes") {
 		file.H, trend.H = c.Stretch(file.H, 360, 1, 24), c.Stretch(trend.H, 360, 1, 0)
 	}
 	if c.Fits() && !c.Has("trend") {
-		file.H = c.Stretch(214, 310, 1, 0)
+		file.H = c.Stretch(lowFile, 310, 1, 0)
 		if c.IsNarrow() {
-			file.H = c.Stretch(250, 340, 1, 0)
+			file.H = c.Stretch(tallFile, 340, 1, 0)
 		}
 	} else if c.Fits() && c.IsNarrow() {
-		trend.H = c.Stretch(145, trend.H, 1, 264)
+		trend.H = c.Stretch(145, trend.H, 1, stackedTrend)
 	}
+
 	y := m.drawFile(c, file)
 	if c.Has("trend") {
 		m.drawTrend(c, trend)
@@ -57,7 +65,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		y = m.drawMembers(c, picture.Below(c.Area, y+12))
 	}
 	if c.Has("prefixes") {
-		y = m.drawPrefixes(c, picture.Below(c.Area, y+12), m.Usage.Prefixes[:min(len(m.Usage.Prefixes), 4)])
+		y = m.drawPrefixes(c, picture.Below(c.Area, y+12), m.Usage.Prefixes[:min(len(m.Usage.Prefixes), maxPrefixBars)])
 	}
 	c.Reach(y)
 }

@@ -31,8 +31,9 @@ var comparisons = map[string]func(*pair) row{"cluster": (*pair).clusterID, "id":
 	"start": (*pair).firstStart, "log": (*pair).log, "members": (*pair).members}
 
 func abbreviated(id uint64) string {
+	const maxDigits = 8
 	text := strconv.FormatUint(id, 16)
-	return text[:min(len(text), 8)] + "…"
+	return text[:min(len(text), maxDigits)] + "…"
 }
 
 // stored returns an ID that the member keeps in its data directory.

@@ -34,6 +34,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		r.drawSign(c, c.Area.X+c.Area.W/2, y+cardHeight/2)
 		y += rowPitch
 	}
+
 	c.Say(topic.Joining(m.host, m.leader, m.listed, m.joined).Plain())
 	status, style := c.Caption.Text, picture.Strong.In(picture.Muted)
 	if m.complaint != nil {
@@ -48,6 +49,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 
 func (m *Model) drawParties(c *picture.Canvas, left, right scene.Rect) {
 	const radius = 21.0
+	const minNamedPitch = 24 // Members that are closer together are drawn without their names.
 	y, own, heading := left.Y+radius, inspect.MemberIn(c.Frame, m.host), picture.Strong.Centered()
 	pitch := min(2*radius+10, right.W/float64(max(len(m.others), 1)))
 	x, first := left.X+left.W/2, right.X+(right.W-pitch*float64(len(m.others)-1))/2
@@ -61,12 +63,13 @@ func (m *Model) drawParties(c *picture.Canvas, left, right scene.Rect) {
 	c.Begin("parties")
 	c.Member(x, y, radius, own.Name, own.Role)
 	for i, host := range m.others {
-		if other := &c.Frame.Members[host.Number()-1]; pitch >= 24 {
+		if other := &c.Frame.Members[host.Number()-1]; pitch >= minNamedPitch {
 			c.Member(first+float64(i)*pitch, y, min(radius, pitch/2-1), other.Name, other.Role)
 		} else {
 			c.Circle(first+float64(i)*pitch, y, pitch/2-1, picture.Paint{Stroke: picture.Leader})
 		}
 	}
+
 	state := tr.T("%s is not running", own.Name)
 	if own.Up {
 		state = tr.T("%s is running", own.Name)
@@ -79,6 +82,7 @@ func (m *Model) drawParties(c *picture.Canvas, left, right scene.Rect) {
 }
 
 func (s *side) draw(c *picture.Canvas, box scene.Rect, differs bool) {
+	const maxCellPitch, minNamedCell = 48, 16
 	paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1}, picture.Ink
 	if differs {
 		paint, ink = picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad}, picture.Bad
@@ -94,15 +98,16 @@ func (s *side) draw(c *picture.Canvas, box scene.Rect, differs bool) {
 	c.WriteIn(x, middle, box.W-6, s.value, picture.Code.Sized(18).Heavy().In(ink).Centered())
 	c.WriteIn(x, noteY, box.W-6, s.note, picture.Small.Centered())
 	c.Text += s.title + ": " + s.value + " " + s.note + ". "
+
 	for i, name := range s.cells {
-		pitch := min((box.W-12)/float64(len(s.cells)), 48)
+		pitch := min((box.W-12)/float64(len(s.cells)), maxCellPitch)
 		cell := scene.Rect{X: x + pitch*(float64(i)-float64(len(s.cells))/2) + 1, Y: middle - 13, W: pitch - 2, H: 27}
 		if name == "" {
 			c.Box(cell, 4, picture.Paint{Stroke: paint.Stroke, Width: 1, Dashed: true})
 			continue
 		}
 		c.Box(cell, 4, picture.Paint{Fill: picture.Data})
-		if cell.W >= 16 {
+		if cell.W >= minNamedCell {
 			c.WriteFirst(cell.X+cell.W/2, middle, cell.W, picture.Tick.In(picture.OnData).Centered(), name)
 		}
 	}

@@ -59,6 +59,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if p.leader == nil || p.leader == p.member {
 		return
 	}
+
 	for _, info := range p.leader.Roster() {
 		if host := p.leader.HostOf(raft.ID(info.Member)); host == m.host {
 			p.record = &info
@@ -70,6 +71,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	m.leader = inspect.Host(w, p.leader)
 	m.listed = p.record != nil
 	m.joined = m.listed && p.member.Up() && p.member.Node().Lead() == p.leader.ID()
+
 	asked := m.asked
 	if asked == nil {
 		asked = []string{"cluster", "id"}

@@ -41,7 +41,10 @@ func (u *Usage) Update(s *mvcc.Store, moving bool) {
 	if changed != u.changed {
 		u.changed, u.steady = changed, 0
 	}
-	if changed > 0 && (!moving || u.steady > steadyUpdates || s.Rows() <= cheapRows || changed*10 > int64(s.Rows())) {
+
+	settled := !moving || u.steady > steadyUpdates
+	muchChanged := changed*10 > int64(s.Rows()) // A write counts twice, as a revision and as a row.
+	if changed > 0 && (settled || s.Rows() <= cheapRows || muchChanged) {
 		all := scan(s)
 		u.revision, u.rows, u.Current, u.History = s.Revision(), s.Rows(), 0, 0
 		for _, p := range all {

@@ -92,13 +92,14 @@ func Watchers(w *world.World, store *mvcc.Store) (list []Watcher) {
 }
 
 func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.Store) Watcher {
+	const maxKeyBytes = 200
 	name, id, state := c.Host.String(), text.Decimal(x.ID), readings.Watch(w, c, x)
 	v := Watcher{ID: name + "." + id, Client: name, Count: max(x.Watchers, 1), Subject: subject(x),
 		Select: state.Select, Seen: x.Next - 1, Member: state.Member}
 	v.Name = tr.N(v.Count, "watcher %[2]s", "%[1]s watchers on %[2]s", tr.Grouped(int64(v.Count)), name)
 	v.Link, v.Menu = Connection(w, c.Host, x.Endpoint, readings.Members(w))
 	v.Blocked = IsBlocked(w, c.Host, x.Endpoint, readings.Members(w))
-	if key := x.Request.Key; key > mvcc.FromKey && len(key) < 200 {
+	if key := x.Request.Key; key > mvcc.FromKey && len(key) < maxKeyBytes {
 		v.Key = key
 	}
 	if !x.Purpose.External {
@@ -113,6 +114,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	case v.Link == Online && !x.Created && state.Resumes > 0:
 		v.Link = Reconnecting
 	}
+
 	if x.Next == 0 {
 		v.Seen = store.Revision()
 		if x.Request.Start > 0 {
@@ -128,6 +130,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 			v.Since = v.Events[0].Revision
 		}
 	}
+
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
 	v.Gone = x.Err == api.ErrCompacted || !x.Ended && !x.Created && v.Seen+1 < store.CompactRevision()
 	v.countChanges(store, func(c *mvcc.Change) bool { return readings.IsOwed(x, c) })
@@ -174,8 +177,9 @@ func subject(x *client.Watch) string {
 
 // received returns the newest events that a client has received for a watch.
 func received(c *client.Client, id int64) (events []Event) {
+	const maxSearched = 20 * eventsMost // messages
 	all := c.Received()
-	for i := all.Len() - 1; i >= max(all.First(), all.Len()-20*eventsMost) && len(events) < eventsMost; i-- {
+	for i := all.Len() - 1; i >= max(all.First(), all.Len()-maxSearched) && len(events) < eventsMost; i-- {
 		r := all.Ref(i)
 		for k := len(r.Message.Events) - 1; r.Watch == id && k >= 0 && len(events) < eventsMost; k-- {
 			change := r.Message.Events[k]

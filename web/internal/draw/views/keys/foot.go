@@ -46,14 +46,16 @@ func (m *Model) drawFoot(c *picture.Canvas, g *grid, y float64) float64 {
 
 // drawPrefixes offers the largest groups of keys to zoom in on, as many as fit.
 func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect) {
+	const choiceGap = 8 // as in Canvas.Choices
 	choices, chosen := []action.Control{{Label: tr.T("latest"), Action: action.Adjust{Setting: setPrefix}}}, 0
 	used := picture.PillWidth(choices[0].Label)
 	for _, p := range m.Usage.Prefixes {
 		label := picture.Strong.FitEnd(readings.Key(p.Name)+" · "+tr.Grouped(int64(p.Keys)), box.W-100)
-		if p.Name == "" || m.Prefix != "" && m.Prefix != p.Name || used+8+picture.PillWidth(label) > box.W {
+		otherChosen := m.Prefix != "" && m.Prefix != p.Name
+		if p.Name == "" || otherChosen || used+choiceGap+picture.PillWidth(label) > box.W {
 			continue
 		}
-		used += 8 + picture.PillWidth(label)
+		used += choiceGap + picture.PillWidth(label)
 		if p.Name == m.Prefix {
 			chosen = len(choices)
 		}

@@ -111,7 +111,11 @@ const (
 	changesMost  = 5000 // that are looked through for one window
 	exactMost    = 1024 // bytes of a key
 	watchersMost = 4
+	maxLeases    = 2 // that have no keys
 )
+
+// firstWrite is the revision of the first write, because an empty store is at revision 1.
+const firstWrite = 2
 
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
@@ -145,13 +149,14 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	for _, key := range m.chooseKeys(s, changes) {
 		m.Rows = append(m.Rows, m.row(w, member, key, changes))
 	}
+
 	looked := 0
 	for l := range member.Lessor().All(math.MinInt64) {
 		if len(member.Lessor().Keys(l.ID)) == 0 {
 			m.Leases = append(m.Leases, leaseOf(w, l))
 		}
 		looked++
-		if looked == rowsMost || len(m.Leases) == 2 {
+		if looked == rowsMost || len(m.Leases) == maxLeases {
 			break
 		}
 	}
@@ -170,9 +175,9 @@ func (m *Model) endPreview(w *world.World) {
 
 // window sets the columns, which end at a revision, and returns the changes in them, oldest first.
 func (m *Model) window(w *world.World, s *mvcc.Store, last int64) (changes []change) {
-	first := max(last-columnsMost+1, 2)
+	first := max(last-columnsMost+1, firstWrite)
 	if m.Prefix != "" {
-		first = max(last-changesMost+1, 2)
+		first = max(last-changesMost+1, firstWrite)
 	}
 	for _, c := range readings.Versions(s, m.Prefix, first, last) {
 		changes = append(changes, change{c.KV.Key, Version{Revision: c.Revision.Main, Value: c.KV.Value,

@@ -17,6 +17,12 @@ const (
 	footRoom   = 38.0 // of each line below the grid
 	leastRow   = 32.0
 	titleRoom  = 32.0 // in a lesson
+
+	maxColumnWidth         = 170
+	maxFigureColumnWidth   = 130
+	maxRowHeight           = 112
+	maxRoomyRows           = 3 // A figure with no more rows makes them taller.
+	maxKeysWithoutPrefixes = 6 // With more keys, room is kept for the line of prefixes below the grid.
 )
 
 // grid is the part of the window that fits the picture, and where it is.
@@ -48,6 +54,7 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 			gutter = max(gutter, picture.Small.Width(tr.T("lease: %d s", l.TTL))+20)
 		}
 	}
+
 	after := 120.0 // for the write buttons and the watchers' states
 	least := max(76, picture.Tick.Width(text.Decimal(m.Revision))+16)
 	if c.IsNarrow() {
@@ -63,8 +70,9 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	g.left = box.X + min(gutter, share*box.W)
 	room := box.X + box.W - after - g.left
 	fit := max(int(room/least), 2)
+
 	g.columns = m.Columns
-	g.earlier = len(g.columns) > fit || len(g.columns) == 0 || g.columns[0] > 2
+	g.earlier = len(g.columns) > fit || len(g.columns) == 0 || g.columns[0] > firstWrite
 	if g.earlier {
 		first := max(len(g.columns)-fit+1, 0)
 		if i := slices.Index(g.columns, m.Last.Result.Revision); m.follows() && i >= 0 && (i < first || !c.Fits()) {
@@ -77,7 +85,7 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	if g.earlier {
 		feet++
 	}
-	if m.Keys > 6 || m.Prefix != "" {
+	if m.Keys > maxKeysWithoutPrefixes || m.Prefix != "" {
 		feet++
 	}
 	if c.Tight { // It has no line for the database file.
@@ -99,17 +107,18 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 		}
 	}
 	g.dropEmptyColumns(m)
-	g.width = min(room/float64(g.cells()), 170)
+
+	g.width = min(room/float64(g.cells()), maxColumnWidth)
 	order.Stable(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
-	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 112, 1.1*g.width)
+	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), maxRowHeight, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
 	g.cell = 46
 	if c.Fits() {
 		g.rowHeight = c.Stretch(figureRowHeight, max(1.2*g.width, 90), len(g.rows), around-feet*footRoom+titleRoom)
 		g.cell = max(0.72*g.rowHeight, g.cell)
 	} else if c.Figure != nil {
-		g.width, g.rowHeight = min(g.width, 130), figureRowHeight
-		if len(g.rows) <= 3 { // There is room to say what has become of each value.
+		g.width, g.rowHeight = min(g.width, maxFigureColumnWidth), figureRowHeight
+		if len(g.rows) <= maxRoomyRows { // There is room to say what has become of each value.
 			g.rowHeight, g.cell = 62, 52
 		}
 	}

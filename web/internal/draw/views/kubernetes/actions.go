@@ -187,18 +187,19 @@ func (m *Model) componentMenu(f *wire.Frame, c *Component) action.Menu {
 		return action.Menu{Title: name, Items: []action.Control{item(tr.T("Restart"), c.Repair)}}
 	}
 	do := func(label, verb string) action.Control { return item(label, "controller "+verb+c.Which) }
+	const pauseItem, slowItem, cutItem = 1, 2, 3 // positions in items
 	items := []action.Control{do(tr.T("Crash"), "remove"), do(tr.T("Pause"), "pause"),
 		do(tr.T("Slow down its network"), "slow"), do(tr.T("Cut off"), "cut")}
 	if c.Repair != "" {
-		items[1] = item(tr.T("Resume"), c.Repair)
+		items[pauseItem] = item(tr.T("Resume"), c.Repair)
 	}
 	switch {
 	case cut(f, c.Client, c.Server) || slowed(f, c.Client, c.Server):
-		items = append(items[:2], linkItems(f, m.sharing(c.Client), c.Client, c.Server)...)
+		items = append(items[:slowItem], linkItems(f, m.sharing(c.Client), c.Client, c.Server)...)
 	case c.Own == console.LinkSlow:
-		items[2] = do(tr.T("Restore its network"), "mend")
+		items[slowItem] = do(tr.T("Restore its network"), "mend")
 	case c.Own == console.LinkCut:
-		items[3] = do(tr.T("Reconnect"), "mend")
+		items[cutItem] = do(tr.T("Reconnect"), "mend")
 	}
 	for i := range f.Servers {
 		if server := f.Servers[i].Name; server != c.Server {

@@ -16,6 +16,19 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
+// The widths from which the parts are side by side instead of stacked.
+const (
+	minWide           = 880
+	minWideWhenLow    = 750 // if the whole view is also much wider than it is tall
+	minWidePresenting = 730
+	minWideBrief      = 680
+)
+
+const (
+	maxFigureHeight = 720
+	cardLine        = 16 // the height of a line of text in a card
+)
+
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.offer(c)
@@ -27,21 +40,23 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	if c.Figure != nil {
-		box.H = c.Stretch(380, 720, 1, 0)
+		box.H = c.Stretch(380, maxFigureHeight, 1, 0)
 	}
 	presenting := c.Frame.Story.Presenting
 	if presenting && c.Fits() {
-		box.H = c.Stretch(0, 720, 1, 0)
+		box.H = c.Stretch(0, maxFigureHeight, 1, 0)
 	}
 	if presenting && c.Fits() || c.Tight { // The other parts get the room of the stages.
 		box.H += stagesHeight
 	}
+
 	arrange := arrangeStacked
-	tooLowToStack := presenting && box.W >= 730 || c.Figure == nil && box.W >= 750 && box.H < 0.8*box.W
-	if box.W >= 880 || tooLowToStack {
+	tooLowToStack := presenting && box.W >= minWidePresenting ||
+		c.Figure == nil && box.W >= minWideWhenLow && box.H < 0.8*box.W
+	if box.W >= minWide || tooLowToStack {
 		arrange = arrangeWide
 	}
-	if c.Has("brief") && box.W >= 680 {
+	if c.Has("brief") && box.W >= minWideBrief {
 		arrange = arrangeBrief
 	}
 	l := arrange(box, len(m.Log.Rows), max(len(m.Servers), 1), len(nodes))
@@ -49,6 +64,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if presenting && l.wide { // No console shows the rest of a long answer.
 		l.kubectl.H = bottom(l.servers[len(l.servers)-1]) - l.kubectl.Y
 	}
+
 	m.drawEtcd(c, l)
 	all := m.drawWires(c, l, nodes)
 	for i := range l.rows {
@@ -70,7 +86,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 
 // machines returns the nodes to draw. Before there are any, those are the ones that the control plane would start.
 func (m *Model) machines() (nodes []Node) {
-	if len(m.Nodes) > 1 {
+	if len(m.Nodes) > 1 { // The first holds the pods that have no node yet.
 		return m.Nodes[1:]
 	}
 	for name := range strings.SplitSeq(script.Nodes, ",") {
@@ -89,7 +105,7 @@ var (
 // card draws a titled box, and returns the room below the title.
 func card(c *picture.Canvas, id string, box scene.Rect, title string, paint picture.Paint) scene.Rect {
 	pad := 12.0
-	if box.H < 110 || box.W < 150 {
+	if box.H < minPaddedHeight || box.W < minPaddedWidth {
 		pad = 7
 	}
 	c.Begin(id)
@@ -123,7 +139,7 @@ func wrapped(c *picture.Canvas, box scene.Rect, words string, style picture.Styl
 			line = strings.Join(lines[i:], " ")
 		}
 		c.WriteIn(box.X, box.Y+8, box.W, line, style)
-		box.Y += 16
+		box.Y += cardLine
 	}
 	return box.Y
 }
@@ -141,13 +157,13 @@ func (m *Model) drawKubectl(c *picture.Canvas, box scene.Rect) {
 		paint.Stroke, color = picture.Bad, picture.Bad
 	case x.Line == "":
 		outcome, color = tr.T("no command yet"), picture.Muted
-	case strings.HasPrefix(outcome, "NAME"):
+	case strings.HasPrefix(outcome, "NAME"): // This is only the header of a table.
 		outcome = tr.T("OK")
 	}
 	in := card(c, "kubectl", box, "kubectl", paint)
-	lines := int((in.H + 5) / 16)
+	lines := int((in.H + 5) / cardLine)
 	y := wrapped(c, in, strings.TrimPrefix(x.Line, "kubectl "), picture.Code.Sized(12), lines-2)
-	wrapped(c, picture.Below(in, y+1), outcome, picture.Small.In(color).Heavy(), lines-int((y-in.Y)/16+0.5))
+	wrapped(c, picture.Below(in, y+1), outcome, picture.Small.In(color).Heavy(), lines-int((y-in.Y)/cardLine+0.5))
 	if len(m.Servers) > 0 {
 		c.Clickable("kubectl", box, "kubectl",
 			action.Menu{Title: "kubectl", Items: linkItems(c.Frame, m.sharing(x.Client), x.Client, x.Server)})
@@ -203,6 +219,7 @@ func (m *Model) drawServer(c *picture.Canvas, i int, box scene.Rect) {
 		!slices.ContainsFunc(m.Components, func(x Component) bool { return x.Server == state.Name }) {
 		doing = tr.T("no component uses it")
 	}
+
 	title := tr.T("API server %s", state.Name)
 	in := card(c, state.Name, box, title, paint)
 	write, cache := serverParts(box)
@@ -215,14 +232,16 @@ func (m *Model) drawServer(c *picture.Canvas, i int, box scene.Rect) {
 	} else {
 		twoLines(c, write, doing, style, key, picture.Tick)
 	}
+
 	c.Box(cache, 8, picture.Paint{Fill: picture.WatchSoft})
 	name, revision, y := picture.Strong.Sized(12.5).In(picture.Watch), tr.T("revision %d", s.Revision), center(cache).Y
-	if box.H >= 170 {
+	if box.H >= minDetailedServer {
 		c.WriteIn(in.X, in.Y+8, in.W, tr.T("connects to %s", strings.Join(s.Members, ", ")), picture.Note)
 		y = cache.Y + 16
 		c.WriteIn(cache.X+8, bottom(cache)-12, cache.W-16, tr.N(s.Cached, "%s recent event", "%s recent events",
 			tr.Grouped(int64(s.Cached))), picture.Small)
-		slots := across(scene.Rect{X: cache.X + 8, Y: y + 12, W: cache.W - 16, H: cache.H - 52}, 40, 2)
+		const maxEventSlots = 40
+		slots := across(scene.Rect{X: cache.X + 8, Y: y + 12, W: cache.W - 16, H: cache.H - 52}, maxEventSlots, 2)
 		for _, slot := range slots[:min(s.Cached, len(slots))] {
 			c.Box(slot, 2, picture.Paint{Fill: picture.Watch})
 		}
@@ -258,13 +277,14 @@ func (m *Model) drawComponent(c *picture.Canvas, id string, box scene.Rect, titl
 }
 
 func (m *Model) drawControllers(c *picture.Canvas, l *layout, p *progress) {
+	const minHeightForPods = 50
 	x := find(m.Components, Manager, "")
 	in, style := m.drawComponent(c, cardOf(Manager, ""), l.manager, "Controller manager", x, p.current == Controlled)
 	pods := tr.N(m.Wanted, "%d pod wanted, %d in etcd", "%d pods wanted, %d in etcd", m.Wanted, m.Owned)
 	if style.Width(pods) > in.W {
 		pods = tr.T("%d wanted, %d in etcd", m.Wanted, m.Owned)
 	}
-	lines := min(max(int(in.H/16), 1), 2)
+	lines := min(max(int(in.H/cardLine), 1), 2)
 	wrapped(c, in, cmp.Or(m.blocked(c.Frame, x), pods), style, lines)
 
 	x, state := find(m.Components, Scheduler, ""), tr.T("nothing to place")
@@ -277,7 +297,7 @@ func (m *Model) drawControllers(c *picture.Canvas, l *layout, p *progress) {
 		}
 	}
 	wrapped(c, in, cmp.Or(m.blocked(c.Frame, x), state), style, lines)
-	if in.H >= 50 {
+	if in.H >= minHeightForPods {
 		waiting.drawPods(c, picture.Below(in, in.Y+20))
 	}
 }
@@ -292,14 +312,16 @@ func (m *Model) drawNode(c *picture.Canvas, n *Node, box scene.Rect, p *progress
 
 // drawPods draws each pod if there is room, and otherwise counts them.
 func (n *Node) drawPods(c *picture.Canvas, box scene.Rect) {
+	const podWidth, podHeight, maxPodHeight = 96, 38, 54 // The first two are the room that a pod takes in the grid.
 	var slots []scene.Rect
-	columns := max(int(box.W/96), 1)
-	for _, row := range down(box, max(min(int(box.H/38), (n.Total+columns-1)/columns), 1), 4) {
-		row.H = min(row.H, 54)
+	columns := max(int(box.W/podWidth), 1)
+	for _, row := range down(box, max(min(int(box.H/podHeight), (n.Total+columns-1)/columns), 1), 4) {
+		row.H = min(row.H, maxPodHeight)
 		slots = append(slots, across(row, columns, 6)...)
 	}
 	crowded := n.Total > min(len(slots), len(n.Pods))
-	if crowded && columns > 1 && n.Running > 0 && n.Running < n.Total {
+	someRunning := n.Running > 0 && n.Running < n.Total
+	if crowded && columns > 1 && someRunning {
 		halves := across(box, 2, 6)
 		drawPod(c, "running on "+n.Name, halves[0], tr.N(n.Running, "%s pod", "%s pods", tr.Grouped(int64(n.Running))),
 			"Running", true)

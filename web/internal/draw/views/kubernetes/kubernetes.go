@@ -133,13 +133,16 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if m.Quorum.Exists() {
 		m.Stranded = stranded(w)
 	}
+
 	pods, _ := m.pods()
 	changes, commands := max(m.Revision-m.podsAt, m.podsAt-m.Revision), len(w.Commanded())
-	if changes > 0 && (lens.Pace.Rate == 0 || pods <= fewPods || changes*100 > int64(pods)) || commands != m.commands ||
-		m.unseen && (lens.Pace.Rate == 0 || pods <= fewPods) {
+	affordable := lens.Pace.Rate == 0 || pods <= fewPods
+	muchChanged := changes*100 > int64(pods)
+	if changes > 0 && (affordable || muchChanged) || commands != m.commands || m.unseen && affordable {
 		m.readDeployments(store)
 		m.Nodes, m.podsAt, m.commands = m.readPods(w, store), m.Revision, commands
 	}
+
 	m.Log.Project(r, view.Lens{Pace: lens.Pace})
 	m.Stored, m.Trace, m.Components, m.Servers = store.Len(), m.tracer.follow(r), components(w), servers(w)
 	m.Trace.Change.Holder = holder(w, m.Quorum.Leader, &m.Trace)
@@ -254,6 +257,7 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 			node(readings.Key(name))
 		}
 	}
+
 	eachPod(w, store, func(o *kubeapi.Object) {
 		n, pod := node(readings.Key(o.Node)), Pod{readings.Key(o.Name), readings.Value(o.Phase)}
 		if o.Phase == "Pending" && len(n.Pods) < podsMost && !isCached(w, o) {

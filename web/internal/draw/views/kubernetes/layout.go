@@ -7,6 +7,16 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
+const (
+	minMemberRow      = 26 // the height of a member that has a log
+	minServerHeight   = 74
+	minDetailedServer = 170 // the height from which a server's card shows its members and its cached events
+
+	// A card that is lower or narrower has less padding.
+	minPaddedHeight = 110
+	minPaddedWidth  = 150
+)
+
 // layout is where the parts are. On a wide picture, a write goes from left to right along the top, and watches bring
 // it down to the components. Otherwise etcd is above the API servers.
 type layout struct {
@@ -40,7 +50,7 @@ func arrangeWide(box scene.Rect, members, servers, nodes int) *layout {
 	l := &layout{wide: true}
 	cards, gap := min(max(box.H*0.22, 84), 140), min(max(box.H*0.09, 36), 60)
 	height := min(box.H-cards-gap*1.4-stagesHeight, 440)
-	height = max(height, 180, 60+26*float64(members), 74*float64(servers))
+	height = max(height, 180, 60+minMemberRow*float64(members), minServerHeight*float64(servers))
 	const leastWires, leastControllers = 68, 310 // the widths that their labels need
 	left := 0.405*box.W + max(0.075*box.W, leastWires)
 	l.etcd = scene.Rect{X: box.X + left, Y: box.Y, W: box.W - left, H: height}
@@ -61,7 +71,7 @@ func arrangeWide(box scene.Rect, members, servers, nodes int) *layout {
 // arrangeBrief is arrangeWide for the width of a figure, where the members have no logs.
 func arrangeBrief(box scene.Rect, members, servers, nodes int) *layout {
 	l := &layout{wide: true}
-	height := max(206, 56+36*float64(members), 74*float64(servers))
+	height := max(206, 56+36*float64(members), minServerHeight*float64(servers))
 	l.etcd = scene.Rect{X: box.X + 0.64*box.W, Y: box.Y, W: 0.36 * box.W, H: height}
 	l.rows = down(scene.Rect{X: l.etcd.X + 22, Y: box.Y + 50, W: l.etcd.W - 32, H: height - 56}, members, 0)
 	l.servers = down(scene.Rect{X: box.X + 0.28*box.W, Y: box.Y, W: 0.25 * box.W, H: height}, servers, 8)
@@ -77,10 +87,10 @@ func arrangeStacked(box scene.Rect, members, servers, nodes int) *layout {
 	l := &layout{}
 	const margin = 10 // for wires
 	spare := min(max(box.H-520, 0), 200)
-	rows := max(float64(members)*26, min(float64(members)*60, 120+spare/2))
+	rows := max(float64(members)*minMemberRow, min(float64(members)*60, 120+spare/2))
 	l.etcd = scene.Rect{X: box.X + margin, Y: box.Y, W: box.W - margin, H: 46 + rows}
 	l.rows = down(scene.Rect{X: l.etcd.X + 14, Y: box.Y + 43, W: l.etcd.W - 20, H: rows}, members, 0)
-	band := scene.Rect{X: box.X, Y: bottom(l.etcd) + 20, W: box.W, H: max(92+spare/4, 74*float64(servers))}
+	band := scene.Rect{X: box.X, Y: bottom(l.etcd) + 20, W: box.W, H: max(92+spare/4, minServerHeight*float64(servers))}
 	kubectl, column := picture.Columns(band, 0.5, 24)
 	kubectl.H = min(kubectl.H, 120)
 	if servers > 1 {
@@ -92,7 +102,7 @@ func arrangeStacked(box scene.Rect, members, servers, nodes int) *layout {
 	band.Y, band.H = bottom(band)+20, 76+spare/4
 	l.nodes = across(band, nodes, 6)
 	l.stages = scene.Rect{X: box.X, Y: bottom(band) + 8, W: box.W, H: stagesHeight}
-	if box.W < 76*float64(stages) {
+	if box.W < minNamedStage*float64(stages) { // Only one stage is named, on a single line.
 		l.stages.H -= 22
 	}
 	return l
@@ -126,9 +136,9 @@ func (r route) along(share float64) scene.Point {
 
 // serverParts returns the boxes of a server's current write and of its watch cache.
 func serverParts(card scene.Rect) (write, cache scene.Rect) {
-	if card.H < 170 {
+	if card.H < minDetailedServer {
 		title := 26.0
-		if card.H >= 110 {
+		if card.H >= minPaddedHeight {
 			title = 34
 		}
 		both := down(scene.Rect{X: card.X + 6, Y: card.Y + title, W: card.W - 12, H: card.H - title - 5}, 2, 3)
@@ -158,7 +168,8 @@ func (l *layout) toMember(server, member int, watch bool) route {
 		if watch {
 			port, x, y = cache, x+5, y+8
 		}
-		if math.Abs(y-center(port).Y) < 8 { // So small a step would look like a mistake.
+		const minJog = 8
+		if math.Abs(y-center(port).Y) < minJog { // A smaller step would look like a mistake.
 			y = center(port).Y
 		}
 		return through(right(s), center(port).Y, x, center(port).Y, x, y, row.X+4, y)

@@ -30,6 +30,7 @@ type Command struct {
 }
 
 func latestCommand(w *world.World, t *tracer) Command {
+	const maxSearched, maxOutputBytes = 64, 300
 	c := Command{Client: "c1", Server: "a1"}
 	for i, done := range slices.Backward(w.Commanded()) {
 		if !usesKubectl(done.Command) {
@@ -40,12 +41,13 @@ func latestCommand(w *world.World, t *tracer) Command {
 		c.Line, forgiven = strings.CutSuffix(c.Line, " || true")
 		c.Latest = i+1 == len(w.Commanded())
 		printed := w.Console().Printed()
-		for k := printed.Len() - 1; k >= max(printed.First(), printed.Len()-64) && printed.Ref(k).At >= done.At; k-- {
+		oldest := max(printed.First(), printed.Len()-maxSearched)
+		for k := printed.Len() - 1; k >= oldest && printed.Ref(k).At >= done.At; k-- {
 			if p := printed.Ref(k); p.Command != nil && p.Command.String() == done.Command.String() && c.Output == "" {
 				stdout, stderr, exit := p.Text()
 				line, _, _ := strings.Cut(strings.TrimSpace(stderr+stdout), "\n")
-				c.Output, c.Failed = strings.Join(strings.Fields(line[:min(len(line), 300)]), " "), c.Failed || exit != 0 ||
-					forgiven && stderr != ""
+				c.Output = strings.Join(strings.Fields(line[:min(len(line), maxOutputBytes)]), " ")
+				c.Failed = c.Failed || exit != 0 || forgiven && stderr != ""
 				c.Client = p.Client.String()
 				if p.Server != 0 {
 					c.Server = p.Server.String()
@@ -259,7 +261,9 @@ func cardOf(part Part, node string) string {
 
 // flights replaces the client at either end of a message with the program that it is from or for.
 func (m *Model) flights(w *world.World, pace view.Pace) (list []Flight) {
-	if pace.Rate > int64(10*sim.Second) {
+	const maxRate = 10 * sim.Second // of playback, at which messages are still drawn
+	const maxFlights = 100
+	if pace.Rate > int64(maxRate) {
 		return nil
 	}
 	for _, flight := range w.InFlight() {
@@ -273,7 +277,7 @@ func (m *Model) flights(w *world.World, pace view.Pace) (list []Flight) {
 			f.To = m.program(w, flight.To, p.ID)
 		}
 		list = append(list, f)
-		if len(list) == 100 {
+		if len(list) == maxFlights {
 			break
 		}
 	}
@@ -282,7 +286,7 @@ func (m *Model) flights(w *world.World, pace view.Pace) (list []Flight) {
 
 // program returns the card of the program that a request belongs to, or "" if it has none of its own.
 func (m *Model) program(w *world.World, h sim.Host, request uint64) string {
-	number := uint32(request >> 32)
+	number := uint32(request >> 32) // The upper half of a request's ID is its program's number.
 	for i := range m.Components {
 		if c := &m.Components[i]; c.number == number {
 			if len(c.Nodes) == 1 {

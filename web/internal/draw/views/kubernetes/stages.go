@@ -190,6 +190,9 @@ const longWait = 250 * sim.Millisecond
 
 const stagesHeight = 62.0
 
+// minNamedStage is the width that each stage needs for all of them to be named.
+const minNamedStage = 76
+
 // drawStages draws the stages as a line of dots. If their names do not fit, it names only the current one.
 func (m *Model) drawStages(c *picture.Canvas, box scene.Rect, p *progress) {
 	step, y := box.W/float64(stages), box.Y+12
@@ -203,6 +206,8 @@ func (m *Model) drawStages(c *picture.Canvas, box scene.Rect, p *progress) {
 	case p.current == OnDisks && count.Entry == m.Trace.Entry:
 		note = tr.T("%d of %d", count.Have, m.Quorum.Needed)
 	}
+
+	// Once nothing is left to wait for, the line ends at the last stage that the command has passed.
 	reached := p.current
 	for reached == stages || p.current == stages && reached > 0 && p.passed[reached] == 0 {
 		reached--
@@ -227,7 +232,7 @@ func (m *Model) drawStages(c *picture.Canvas, box scene.Rect, p *progress) {
 			name = tr.T("Quorum")
 		}
 		switch {
-		case step >= 76:
+		case step >= minNamedStage:
 			c.WriteFirst(x(s), y+24, step-2, style.Centered(), name, strings.Fields(name)[0])
 			_, brief, _ := strings.Cut(detail, ": ")
 			if s != p.current {

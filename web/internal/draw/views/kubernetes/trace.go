@@ -104,6 +104,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 	if _, later := now.Since(t.read); !later || len(done) < t.commands || t.next > w.Journal().Next() {
 		*t = tracer{}
 	}
+
 	tried := 0
 	for i := len(done) - 1; i >= 0 && tried < commandsMost; i-- {
 		if i < t.commands && t.request != nil {
@@ -118,7 +119,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 		fresh.next = first + uint64(sort.Search(int(j.Next()-first),
 			func(k int) bool { return j.At(first+uint64(k)).At >= fresh.began }))
 		tried++
-		if j.At(first).At <= fresh.began {
+		if j.At(first).At <= fresh.began { // The journal still reaches back to the command.
 			fresh.readOn(w)
 			if fresh.request != nil {
 				*t = fresh
@@ -126,6 +127,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 			}
 		}
 	}
+
 	if t.request != nil {
 		t.readOn(w)
 		t.markUnconfirmed()
@@ -202,6 +204,9 @@ func (t *tracer) add(kind StepKind, r *journal.Record, detail string) *Step {
 	return t.step(kind)
 }
 
+// The HTTP status codes from which a request has failed, and from which the outcome of a write is unknown.
+const minErrorCode, minServerErrorCode = 400, 500
+
 func (t *tracer) sent(r *journal.Record) {
 	switch p := r.Packet.Payload.(type) {
 	case *kubeapi.Request:
@@ -210,14 +215,14 @@ func (t *tracer) sent(r *journal.Record) {
 		x := exchange{r.Packet.To, p.ID}
 		if t.request != nil && x == t.asked {
 			s := t.add(Answered, r, p.Label())
-			t.Uncertain = t.step(Stored) != nil && t.Revision == 0 && (p.Code == 0 || p.Code >= 500)
-			s.Failed = p.Code == 0 || p.Code >= 400
+			t.Uncertain = t.step(Stored) != nil && t.Revision == 0 && (p.Code == 0 || p.Code >= minServerErrorCode)
+			s.Failed = p.Code == 0 || p.Code >= minErrorCode
 			if s.Failed && p.Status != nil {
 				s.Detail += " " + p.Status.Message
 			}
-		} else if w, ok := t.pending[x]; ok && p.Code != 0 && p.Code < 500 {
+		} else if w, ok := t.pending[x]; ok && p.Code != 0 && p.Code < minServerErrorCode {
 			delete(t.pending, x)
-			if p.Code < 400 {
+			if p.Code < minErrorCode {
 				t.succeeded(&w.sent, w.request)
 			}
 		}

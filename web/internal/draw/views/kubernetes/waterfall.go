@@ -18,6 +18,7 @@ var (
 
 // drawWaterfall draws each write of the chain from its request to its response, and returns where the picture ends.
 func (m *Model) drawWaterfall(c *picture.Canvas) float64 {
+	const trackHeight, minBlock = 24, 2
 	t, box, now := &m.tracer, c.Area, sim.Time(c.Frame.Playback.Now)
 	axis := picture.Axis{High: int64(m.axis), Start: box.X, End: box.X + box.W - 8}
 	for _, l := range t.chain.links {
@@ -32,30 +33,31 @@ func (m *Model) drawWaterfall(c *picture.Canvas) float64 {
 		l, number := &t.chain.links[i], strconv.Itoa(i+1)
 		c.Begin("link " + number)
 		y = c.Paragraph(box.X, y, box.W, number+". "+l.describe(i == 0), picture.Body) + 3
-		c.Box(scene.Rect{X: box.X, Y: y, W: box.W, H: 24}, 4, picture.Paint{Fill: picture.Soft})
+		c.Box(scene.Rect{X: box.X, Y: y, W: box.W, H: trackHeight}, 4, picture.Paint{Fill: picture.Soft})
 		from, to := x(l.sent), x(l.answered)
-		c.Line(from, y+12, max(to, from+2), y+12, picture.Paint{Stroke: picture.Edge, Width: 2})
+		c.Line(from, y+trackHeight/2, max(to, from+minBlock), y+trackHeight/2, picture.Paint{Stroke: picture.Edge, Width: 2})
 		for k, f := range t.chain.fsyncs {
-			block, paint := scene.Rect{X: max(x(f.from), from), Y: y, H: 24}, otherFsync
+			block, paint := scene.Rect{X: max(x(f.from), from), Y: y, H: trackHeight}, otherFsync
 			block.W = min(x(f.to), to) - block.X
-			if f.first <= l.entry && l.entry <= f.last {
+			if f.first <= l.entry && l.entry <= f.last { // This fsync saves the write's own entry.
 				end := to // The leader also waits for the followers' copies.
 				if k+1 < len(t.chain.fsyncs) {
 					end = min(end, x(t.chain.fsyncs[k+1].from))
 				}
-				block.W, paint = max(end-block.X, 2), ownFsync
+				block.W, paint = max(end-block.X, minBlock), ownFsync
 			}
-			if block.W >= 2 && l.entry != 0 {
+			if block.W >= minBlock && l.entry != 0 {
 				c.Box(block, 3, paint)
 			}
 		}
 		outcome, style := l.outcome(t.began)
-		if !c.WriteFirst(to+7, y+12, box.X+box.W-to-7, style, outcome) {
-			c.Write(max(from-7, box.X+style.Width(outcome)+4), y+12, outcome, style.Right().Haloed())
+		if !c.WriteFirst(to+7, y+trackHeight/2, box.X+box.W-to-7, style, outcome) {
+			c.Write(max(from-7, box.X+style.Width(outcome)+4), y+trackHeight/2, outcome, style.Right().Haloed())
 		}
 		c.Text += " " + l.describe(i == 0) + ": " + outcome + "."
 		y += 33
 	}
+
 	c.Begin("ticks")
 	c.TickLabels(axis, y+2, axis.TimeTicks(max(box.W/9, 56)), picture.Duration)
 	legend := c.Legend(y + 26)
