@@ -109,6 +109,7 @@ func (m *Model) offer(c *picture.Canvas) {
 			follower = f.Members[i].Name
 		}
 	}
+
 	disks := []action.Control{{Label: tr.T("Slow down every disk"), Action: change(f, "disk all slow 5")}}
 	if follower != "" {
 		disks = append(disks, action.Control{Label: tr.T("Slow down one follower's disk"),
@@ -117,6 +118,7 @@ func (m *Model) offer(c *picture.Canvas) {
 	if len(m.SlowDisks) > 0 {
 		disks = append(disks, action.Control{Label: tr.T("Restore every disk"), Action: change(f, "disk all ok")})
 	}
+
 	loads := []action.Control{}
 	for _, rate := range []int64{10, 100, 1000, 5000} {
 		loads = append(loads, action.Control{Label: tr.T("%s writes a second", tr.Grouped(rate)),
@@ -125,6 +127,7 @@ func (m *Model) offer(c *picture.Canvas) {
 	if inspect.Loaded(f) {
 		loads = append(loads, action.Control{Label: tr.T("Stop load"), Action: inspect.StopLoad(f)})
 	}
+
 	c.Controls = []action.Control{
 		{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: m.Count > 0},
 		{Label: tr.T("Load"), Action: action.Menu{Items: loads}},

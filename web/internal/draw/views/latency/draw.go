@@ -16,6 +16,13 @@ import (
 
 const summaryHeight, tightSummaryHeight = 200.0, 184.0
 
+const (
+	sectionGap       = 16 // between parts that are stacked
+	maxSummaryHeight = 320
+	waterfallMargins = 48 // the height that the waterfall needs besides its rows
+	minTwoLineRow    = 32 // the height from which a row has room for a note
+)
+
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.offer(c)
@@ -32,25 +39,26 @@ func (m *Model) Draw(c *picture.Canvas) {
 		least = tightSummaryHeight
 	}
 	if m.Count > 1 {
-		top.H -= max(least, 0.4*top.H) + 16
+		top.H -= max(least, 0.4*top.H) + sectionGap
 	}
-	rest := picture.Below(c.Area, m.drawWaterfall(c, top)+16)
-	c.Reach(rest.Y - 16)
+	rest := picture.Below(c.Area, m.drawWaterfall(c, top)+sectionGap)
+	c.Reach(rest.Y - sectionGap)
 	if m.Count > 1 {
-		m.drawSummary(c, rest, min(max(rest.H, least), 320))
+		m.drawSummary(c, rest, min(max(rest.H, least), maxSummaryHeight))
 	}
 	m.describe(c)
 }
 
 func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
+	const minWidthForColumns = 620
 	box.H = height
 	left, right := picture.Columns(box, 0.56, 48)
-	if c.Size.W < 620 {
+	if c.Size.W < minWidthForColumns {
 		left, right = box, box
-		left.H, right.Y, right.H = summaryHeight, box.Y+summaryHeight+16, summaryHeight+20
+		left.H, right.Y, right.H = summaryHeight, box.Y+summaryHeight+sectionGap, summaryHeight+20
 		if c.Fits() {
-			left.H = c.Stretch(125, 240, 1, right.H+16)
-			right.Y = box.Y + left.H + 16
+			left.H = c.Stretch(125, 240, 1, right.H+sectionGap)
+			right.Y = box.Y + left.H + sectionGap
 		}
 	}
 	m.drawHistogram(c, left)
@@ -64,7 +72,7 @@ func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
 
 // duration keeps a decimal up to 100 ms, where dropping it would make a label disagree with the axis.
 func duration(micros int64) string {
-	if micros >= 1000 && micros < 9950 {
+	if micros >= 1000 && micros < 9950 { // This rounds to the nearest 0.1 ms, unless that would reach 10 ms.
 		micros += 50
 	}
 	if micros >= 10_000 && micros < 100_000 {
@@ -110,8 +118,9 @@ func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
 
 // span returns the length of the time axis. It shows a slow follower's end only if that leaves room for the rest.
 func (w *Waterfall) span() int64 {
+	const minPendingSpan = 2_000 // µs
 	if !w.Done {
-		return picture.RoundUp(max(w.Took*5/4, 2_000))
+		return picture.RoundUp(max(w.Took*5/4, minPendingSpan))
 	}
 	end := w.Took
 	for _, b := range w.Bars {
@@ -144,6 +153,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 		about += " " + tr.T("Not shown: %s to connect.", duration(w.Connected))
 	}
 	box = c.Introduce(box, title, about)
+
 	hosts, names := []string{w.Client}, []string{tr.T("client %s", w.Client)}
 	if w.Leader != "" {
 		hosts, names = append(hosts, w.Leader), append(names, tr.T("leader %s", w.Leader))
@@ -159,19 +169,23 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	if w.Leader == "" {
 		copy(names[1:], hosts[1:])
 	}
+
+	const minWidthForRoles = 480 // A narrower picture gives most rows only their host's name.
 	gutter := 110.0
-	if c.Size.W < 480 {
+	if c.Size.W < minWidthForRoles {
 		gutter, names = 30, slices.Clone(hosts)
 		if w.Leader != "" {
 			gutter, names[0], names[1] = 72, tr.T("client"), tr.T("leader %s", w.Leader)
 		}
 	}
 	gutter += c.NameRoom()
+
+	const maxRow = 88
 	leastRow := 24.0
 	if c.Tight {
 		leastRow = 20
 	}
-	top, height := box.Y+22, min(max((box.H-48)/float64(len(hosts)), leastRow), 88)
+	top, height := box.Y+22, min(max((box.H-waterfallMargins)/float64(len(hosts)), leastRow), maxRow)
 	bottom := top + height*float64(len(hosts))
 	axis := picture.Axis{High: max(w.span(), m.Axis), Start: box.X + gutter, End: box.X + box.W}
 	ticks := axis.Ticks(72)
@@ -203,7 +217,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 
 func (m *Model) nameRow(c *picture.Canvas, host, name string, row scene.Rect, width float64) {
 	y := row.Y + row.H/2
-	if slices.Contains(m.SlowDisks, host) && row.H >= 32 {
+	if slices.Contains(m.SlowDisks, host) && row.H >= minTwoLineRow {
 		c.WriteFirst(row.X, y+8, width, picture.Small.In(picture.Slow), tr.T("slow disk"))
 		y -= 8
 	}
@@ -233,6 +247,11 @@ func (w *Waterfall) drawCommit(c *picture.Canvas, box scene.Rect, axis picture.A
 }
 
 func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, row scene.Rect) {
+	const (
+		minWidthForArrow    = 40  // of a bar that goes on beyond the axis
+		minWidthAfterCommit = 72  // With less, a label goes before the commit line if there is more room there.
+		minRoomAfterReply   = 110 // for the label of an fsync that is too short to carry it
+	)
 	free := int64(0) // a follower can learn of the commit while it is still writing
 	for _, b := range w.Bars {
 		if b.Host != host {
@@ -250,11 +269,14 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		if b.Step == Notify {
 			names = slices.Insert(names, 1, tr.T("learns of the commit"))
 		}
-		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
+		replicates := b.Step >= Append && b.Step <= Ack
+		endsAfterCommit := w.Committed > 0 && b.To > w.Committed
+		if replicates && endsAfterCommit && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted
 			names = append([]string{tr.T("%s: not needed for this write", names[1]),
 				strings.TrimSpace(took + " " + tr.T("(not needed)")), tr.T("not needed")}, names...)
 		}
+
 		b.From, free = max(b.From, free), max(free, b.To)
 		thickness := min(row.H-4, max(38, 0.6*row.H))
 		box := scene.Rect{X: axis.At(b.From), Y: row.Y + (row.H-thickness)/2, W: axis.At(b.To) - axis.At(b.From) - 1,
@@ -265,21 +287,22 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		c.BeginAt(host+" step "+strconv.Itoa(int(b.Step)), box.X, box.Y)
 		c.Tooltip(names[0])
 		c.Box(box, 5, paint)
-		if b.To > axis.High && box.W > 40 { // It goes on beyond the axis.
+		if b.To > axis.High && box.W > minWidthForArrow { // It goes on beyond the axis.
 			c.Write(box.X+box.W-5, box.Y+box.H/2, "→", picture.Strong.In(ink).Right())
 			box.W -= 20
 		}
+
 		label := box
 		if x := axis.At(w.Committed); paint.Fill == "" && x > box.X { // clear of the commit line
 			label.X, label.W = x, box.X+box.W-x
-			if label.W < min(x-box.X, 72) {
+			if label.W < min(x-box.X, minWidthAfterCommit) {
 				label.X, label.W = box.X, min(x-box.X, box.W)
 			}
 		}
 		style, y := picture.Strong.Sized(12), box.Y+box.H/2
 		if !c.WriteFirst(label.X+label.W/2, y, label.W-6, style.In(ink).Centered(), names...) && b.Step != Busy {
 			end := box.X + box.W + 4
-			if x := axis.At(w.Took) + 40; c.Fits() && b.Step == Fsync && b.To <= w.Took && x < axis.End-110 {
+			if x := axis.At(w.Took) + 40; c.Fits() && b.Step == Fsync && b.To <= w.Took && x < axis.End-minRoomAfterReply {
 				// A fixed axis leaves room there. Without the arrow, the fsync would seem to come after the reply.
 				c.WriteFirst(x, y, axis.End-x, style.In(picture.Disk).Haloed(), "← "+names[0], "← "+names[1], "← fsync")
 			}
@@ -303,9 +326,10 @@ func (w *Waterfall) heldAck(host string) int64 {
 
 // drawHeldAck shows why a quorum of fast followers does not help a slow leader.
 func (w *Waterfall) drawHeldAck(c *picture.Canvas, host string, axis picture.Axis, row scene.Rect) {
+	const minNoteWidth = 100
 	acked := w.heldAck(host)
 	from, to, y := axis.At(acked)+36, axis.At(w.Applied)-4, row.Y+row.H/2 // after the ack's own label
-	if acked == 0 || to-from < 100 || row.H < 32 {
+	if acked == 0 || to-from < minNoteWidth || row.H < minTwoLineRow {
 		return
 	}
 	c.BeginAt(host+" held", from, y)

@@ -25,8 +25,9 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		m.describe(c)
 		return
 	}
+
 	box := c.Area
-	box.H = 48 + c.Stretch(38, 84, 1+len(c.Frame.Members), 80)*float64(1+len(c.Frame.Members))
+	box.H = waterfallMargins + c.Stretch(38, 84, 1+len(c.Frame.Members), 80)*float64(1+len(c.Frame.Members))
 	if c.Fits() {
 		box.H += 32 // for the title
 	}
@@ -35,6 +36,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	if !c.Fits() && m.Axis > 0 {
 		drawLegend(c, bottom+12)
 	}
+
 	alone := *m
 	alone.Count = min(m.Count, 1) // The caption is about this write.
 	alone.describe(c)

@@ -112,8 +112,9 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 // breakDown finds the stages of a typical write that went straight to the leader. A forwarded write also waits for the
 // follower's disk, in stages that look like network and apply time, so those count only if there are no others.
 func (m *Model) breakDown(done *chunk.List[monitor.Breakdown], from, to sim.Time) {
-	var writes [2][]*monitor.Breakdown
-	stride := 1 + m.Count/500
+	const maxSampled = 500             // Of more writes than this, only a sample is examined.
+	var writes [2][]*monitor.Breakdown // direct, then forwarded
+	stride := 1 + m.Count/maxSampled
 	for i, n := done.Len()-1, 0; i >= done.First() && done.Ref(i).At >= from; i-- {
 		if b := done.Ref(i); b.Changes && b.At <= to {
 			n++
@@ -163,6 +164,7 @@ func (m *Model) summarize(w *world.World) {
 	m.Period = topic.Period{From: window.From, To: window.To}
 	m.findSlowest(w, window.From)
 	m.breakDown(done, window.From, window.To)
+
 	// Eight buckets to each doubling, whose bounds are also bounds of the monitor's own buckets.
 	for i, from := 3*8, sim.Time(0); from <= window.Most; i++ {
 		to := sim.Time(8+i%8) << (i / 8)

@@ -20,6 +20,12 @@ import (
 
 var mono = picture.Code.Sized(12.5)
 
+const (
+	filterGap     = 8  // between pills, as in Canvas.Choices
+	rowPadding    = 8  // on each side of a row's text
+	maxOneLineRow = 30 // A taller row has its message on a second line.
+)
+
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.describe(c)
@@ -66,9 +72,10 @@ func (m *Model) caption(c *picture.Canvas) {
 
 // describe sets the caption, the text alternative and the buttons.
 func (m *Model) describe(c *picture.Canvas) {
+	const maxSpokenRows = 3
 	m.caption(c)
 	c.Text = c.Caption.Text
-	for _, row := range m.Rows[max(len(m.Rows)-3, 0):] {
+	for _, row := range m.Rows[max(len(m.Rows)-maxSpokenRows, 0):] {
 		c.Text += " " + m.label(row) + "."
 	}
 	f := c.Frame
@@ -109,13 +116,14 @@ func (m *Model) label(row Row) string {
 
 // drawFilters returns where they end.
 func (m *Model) drawFilters(c *picture.Canvas, box scene.Rect) float64 {
+	const maxPillName = 130
 	members := []action.Control{{Label: tr.T("All members"), Action: action.Adjust{Setting: setMember}}}
-	width := picture.PillWidth(members[0].Label) + 8
+	width := picture.PillWidth(members[0].Label) + filterGap
 	for i, member := range m.Members {
-		name := picture.Strong.Fit(c.Named(member.Name), 130)
+		name := picture.Strong.Fit(c.Named(member.Name), maxPillName)
 		members = append(members, action.Control{Label: name,
 			Action: action.Adjust{Setting: setMember, Number: int64(i + 1)}})
-		width += picture.PillWidth(name) + 8
+		width += picture.PillWidth(name) + filterGap
 	}
 	levels := []action.Control{{Label: tr.T("All lines"), Action: action.Adjust{Setting: setWarnings}},
 		{Label: tr.T("Warnings and errors"), Action: action.Adjust{Setting: setWarnings, Number: 1}}}
@@ -139,17 +147,19 @@ func ink(level etcd.LogLevel) picture.Color {
 }
 
 func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
+	const minWidthForOneLine, maxNameWidth, minRows = 560, 120, 3
 	height, names := 26.0, 0.0
-	if box.W < 560 {
+	if box.W < minWidthForOneLine {
 		height = 42
 	}
 	for _, member := range m.Members {
-		names = min(max(names, mono.Heavy().Width(member.Name)), 120)
+		names = min(max(names, mono.Heavy().Width(member.Name)), maxNameWidth)
 	}
+
 	room := 0
 	for left := box.H; room < len(m.Rows); room++ {
 		left -= height + m.reasonHeight(m.Rows[len(m.Rows)-1-room], box.W)
-		if left < 0 && room >= 3 {
+		if left < 0 && room >= minRows {
 			break
 		}
 	}
@@ -165,6 +175,7 @@ func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
 		m.drawRow(c, "row "+strconv.Itoa(i), row, line, names)
 		c.Reach(line.Y + line.H - 10)
 	}
+
 	c.Scroll = &picture.Scroll{}
 	if hidden := m.Older + len(m.Rows) - len(rows); hidden > 0 {
 		c.Scroll.Up = action.Adjust{Setting: scrollBy, Number: int64(min(hidden, max(room/3, 1)))}
@@ -172,9 +183,10 @@ func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
 			Action: action.Adjust{Setting: scrollBy, Number: int64(min(hidden, room))}})
 	}
 	if m.Newer > 0 {
+		const pastEnd = 1 << 20 // lines; the model stops at the newest one
 		c.Scroll.Down = action.Adjust{Setting: scrollBy, Number: -int64(max(box.H/height/3, 1))}
 		c.Controls = append(c.Controls, action.Control{Label: tr.T("Show the newest lines"), Primary: true,
-			Action: action.Adjust{Setting: scrollBy, Number: -int64(m.Newer) - 1<<20}})
+			Action: action.Adjust{Setting: scrollBy, Number: -int64(m.Newer) - pastEnd}})
 	}
 }
 
@@ -183,11 +195,12 @@ func (m *Model) reasonHeight(row Row, width float64) float64 {
 	if row.Detail == "" || !row.Kind.Exits() {
 		return 0
 	}
-	return float64(len(picture.Tick.Wrap(m.withNames(row.Detail), width-16))) * picture.Tick.LineHeight()
+	return float64(len(picture.Tick.Wrap(m.withNames(row.Detail), width-2*rowPadding))) * picture.Tick.LineHeight()
 }
 
 // drawRow draws a line's time, member and level, and its message beside them or, in a tall row, below.
 func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, names float64) {
+	const minDetailWidth = 90
 	c.Begin(id)
 	level := row.Kind.Level()
 	switch card := (scene.Rect{X: box.X, Y: box.Y + 1, W: box.W, H: box.H - 2}); {
@@ -196,7 +209,8 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	case level > etcd.LogInfo:
 		c.Box(card, 5, picture.Paint{Fill: picture.BadSoft})
 	}
-	x, y := box.X+8, box.Y+13
+
+	x, y := box.X+rowPadding, box.Y+13
 	c.Write(x, y, tr.Clock(row.At), picture.Tick)
 	x += picture.Tick.Width(tr.Clock(m.Rows[len(m.Rows)-1].At)) + 12
 	c.WriteIn(x, y, names+1, m.name(row), mono.Heavy())
@@ -204,10 +218,10 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	c.Write(x, y, level.String(), mono.In(ink(level)))
 	reason := m.reasonHeight(row, box.W)
 	x += 48
-	if box.H-reason > 30 {
-		x, y = box.X+8, y+17
+	if box.H-reason > maxOneLineRow {
+		x, y = box.X+rowPadding, y+17
 	}
-	right := box.X + box.W - 8
+	right := box.X + box.W - rowPadding
 	if row.Repeats > 0 {
 		count, style := strconv.Itoa(row.Repeats+1)+"×", mono.Heavy().In(picture.Bad)
 		c.Write(x, y, count, style)
@@ -217,8 +231,8 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	c.Write(x, y, message, mono)
 	x += mono.Width(message) + 14
 	if reason > 0 {
-		c.Paragraph(box.X+8, y+9, box.W-16, m.withNames(row.Detail), picture.Tick)
-	} else if right-x > 90 {
+		c.Paragraph(box.X+rowPadding, y+9, box.W-2*rowPadding, m.withNames(row.Detail), picture.Tick)
+	} else if right-x > minDetailWidth {
 		c.WriteIn(x, y, right-x, m.withNames(row.Detail), picture.Tick)
 	}
 	c.Clickable(id, box, m.label(row), action.Adjust{Setting: choose, Text: row.ID})
@@ -226,9 +240,10 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 
 // withNames replaces member IDs, which fill a row and say little, with names.
 func (m *Model) withNames(s string) string {
+	const maxAmbiguousID = 8 // digits; so short an ID could be part of some other text
 	s = membernames.Verbatim(s)
 	for _, member := range m.Members {
-		if len(member.ID) > 8 {
+		if len(member.ID) > maxAmbiguousID {
 			s = strings.ReplaceAll(s, member.ID, member.Name)
 		}
 	}
@@ -236,6 +251,7 @@ func (m *Model) withNames(s string) string {
 }
 
 func (m *Model) drawFrequent(c *picture.Canvas, box scene.Rect) {
+	const messageMargins = 68 // the width of a card that its message cannot use
 	if len(m.Frequent) == 0 {
 		c.Heading(box, tr.T("No warnings"), tr.T("A healthy cluster logs little: its start, elections and compactions."))
 		return
@@ -244,7 +260,8 @@ func (m *Model) drawFrequent(c *picture.Canvas, box scene.Rect) {
 	y := box.Y
 	for i, row := range m.Frequent {
 		message := m.withNames(headline(row.Message))
-		card := scene.Rect{X: box.X, Y: y, W: box.W, H: float64(len(mono.Wrap(message, box.W-68)))*mono.LineHeight() + 14}
+		lines := len(mono.Wrap(message, box.W-messageMargins))
+		card := scene.Rect{X: box.X, Y: y, W: box.W, H: float64(lines)*mono.LineHeight() + 14}
 		if card.Y+card.H > box.Y+box.H {
 			break
 		}
@@ -252,7 +269,7 @@ func (m *Model) drawFrequent(c *picture.Canvas, box scene.Rect) {
 		c.Begin(id)
 		c.Box(card, 7, picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1})
 		c.Write(card.X+46, y+7+mono.LineHeight()/2, strconv.Itoa(row.Count)+"×", picture.Strong.In(picture.Bad).Right())
-		c.Paragraph(card.X+58, y+7, card.W-68, message, mono)
+		c.Paragraph(card.X+58, y+7, card.W-messageMargins, message, mono)
 		c.Clickable(id, card, message, action.Adjust{Setting: choose, Text: row.ID})
 		y += card.H + 6
 	}

@@ -110,6 +110,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if m.Member < 0 || m.Member > len(m.Members) {
 		m.Member = 0
 	}
+
 	all := m.filtered(w)
 	lines := folded(all)
 	end := m.windowEnd(lines)
@@ -122,6 +123,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	for _, row := range m.Frequent {
 		m.Quiet = min(m.Quiet, int64(w.Now())-row.At)
 	}
+
 	if m.choose != "" {
 		if i := slices.IndexFunc(all, func(p place) bool { return p.id() == m.choose }); i >= 0 {
 			row := rowOf(all[i])

@@ -22,6 +22,13 @@ var healthyBelow = map[string]int64{
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
+	const (
+		pickerGap          = 8   // between pills, as in Canvas.Choices
+		minDashboardsWidth = 560 // that the dashboards' pills keep when the hosts' pills are beside them
+		maxColumns         = 3
+		maxChartHeight     = 320
+	)
+
 	if c.Figure != nil {
 		m.drawFigure(c)
 		return
@@ -40,9 +47,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	y := c.Choices("dashboard", c.Area, m.Dashboard, pages)
 	picker := picture.Below(c.Area, y+8)
-	width := picture.PillWidth(hosts[0].Label) + 8 + float64(len(m.Hosts))*(picture.PillWidth("n8")+c.NameRoom()+8)
-	if c.Area.W > width+560 {
-		picker = scene.Rect{X: c.Area.X + c.Area.W - width + 8, Y: c.Area.Y, W: width}
+	width := picture.PillWidth(hosts[0].Label) + pickerGap +
+		float64(len(m.Hosts))*(picture.PillWidth("n8")+c.NameRoom()+pickerGap)
+	if c.Area.W > width+minDashboardsWidth {
+		picker = scene.Rect{X: c.Area.X + c.Area.W - width + pickerGap, Y: c.Area.Y, W: width}
 	}
 	if len(m.Hosts) > 1 {
 		y = c.Choices("host", picker, chosen, hosts)
@@ -58,23 +66,24 @@ func (m *Model) Draw(c *picture.Canvas) {
 				Action: inspect.Elected(c.Frame, "controlplane start", inspect.AwaitServer, "requests add list pods 20/s")})
 		return
 	}
-	m.drawCharts(c, box, 3, 320)
+	m.drawCharts(c, box, maxColumns, maxChartHeight)
 }
 
 func (m *Model) drawCharts(c *picture.Canvas, box scene.Rect, columnsMost int, heightMost float64) {
 	const gap = 28.0
+	const rowGap, minChartHeight = 18, 170
 	leastWidth := 300.0
 	if c.Frame.Story.Presenting { // An audience cannot scroll.
 		leastWidth = 220
 	}
 	columns := min(max(int((box.W+gap)/(leastWidth+gap)), 1), columnsMost)
 	rows := max((len(m.Charts)+columns-1)/columns, 1)
-	width, height := (box.W+gap)/float64(columns), min(max((box.H+18)/float64(rows), 170), heightMost)
+	width, height := (box.W+gap)/float64(columns), min(max((box.H+rowGap)/float64(rows), minChartHeight), heightMost)
 	for i := range m.Charts {
 		m.drawChart(c, &m.Charts[i], scene.Rect{X: box.X + float64(i%columns)*width, Y: box.Y + float64(i/columns)*height,
-			W: width - gap, H: height - 18})
+			W: width - gap, H: height - rowGap})
 	}
-	c.Reach(box.Y + float64(rows)*height - 18)
+	c.Reach(box.Y + float64(rows)*height - rowGap)
 }
 
 func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Rect) {
@@ -90,12 +99,13 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	if chart.Unit == monitor.Micros {
 		top = max(top, m.axis)
 	}
-	near := chart.Alert > 0 && 2*top >= chart.Alert
+	near := chart.Alert > 0 && 2*top >= chart.Alert // A threshold far above the lines would flatten them.
 	if near {
 		top = max(top, chart.Alert)
 	}
 	healthy := healthyBelow[chart.Metric]
 	top = max(top, healthy)
+
 	front, color := m.front(chart), picture.DataInk
 	value := m.value(chart)
 	if now, live := present(chart, front); live && now == 0 && chart.Metric == hasLeader {
@@ -103,6 +113,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	} else if healthy > 0 && now > healthy || chart.Alert > 0 && now >= chart.Alert {
 		color = picture.Slow
 	}
+
 	c.Begin("chart " + chart.Metric)
 	c.Tooltip(chart.About)
 	c.Write(box.X+box.W, box.Y+8, value, picture.Title.In(color).Right())
@@ -116,6 +127,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	}
 	plot.W -= namesWidth + c.NameRoom()
 	x, y := c.Plot(plot, m.From, m.To, top, amount)
+
 	var others [][]scene.Point
 	for i, line := range chart.Lines {
 		if i != front {
@@ -136,7 +148,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
 		at += 10
-		if at > y.Start-8 {
+		if at > y.Start-8 { // There is no room below the line, so the label goes above it.
 			at -= 20
 		}
 		c.WriteIn(x.Start+4, at, x.End-x.Start, tr.T("alert threshold"),
@@ -213,8 +225,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
 	}
+
+	const offeredRate = 100 // writes a second, as in the command of the button below
 	heavy := slices.ContainsFunc(c.Frame.Loads, func(l wire.Load) bool {
-		return !l.Compacts && (l.Update == "" || l.PerSecond >= 100)
+		return !l.Compacts && (l.Update == "" || l.PerSecond >= offeredRate)
 	})
 	c.Controls = []action.Control{{Label: tr.T("Start load"), Action: inspect.Elected(c.Frame, "load 100/s"),
 		Disabled: heavy},

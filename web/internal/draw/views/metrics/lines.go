@@ -29,12 +29,13 @@ func present(chart *readings.Chart, host int) (int64, bool) {
 // front returns the host that a chart leads with. Another has to be clearly worse to replace the usual one, so that
 // noise does not swap the lines all the time.
 func (m *Model) front(chart *readings.Chart) int {
+	const marginDivisor = 10 // Clearly worse means by more than a tenth.
 	front := m.Shown
 	worst, known := present(chart, front)
 	if lessIsWorse(chart) {
-		worst -= worst / 10
+		worst -= worst / marginDivisor
 	} else {
-		worst += worst / 10
+		worst += worst / marginDivisor
 	}
 	for i := range chart.Lines {
 		value, live := present(chart, i)
@@ -46,6 +47,7 @@ func (m *Model) front(chart *readings.Chart) int {
 			front, worst, known = i, value, true
 		}
 	}
+
 	if worst == 0 && !m.Picked && !lessIsWorse(chart) { // All are quiet now, so it is the one that has been highest.
 		for i, line := range chart.Lines {
 			for _, s := range line {

@@ -53,6 +53,9 @@ var dashboards = [...]struct {
 
 const serverDashboard = len(dashboards) - 1
 
+// overviewDashboard is the first of the dashboards.
+const overviewDashboard = 0
+
 // The settings.
 const (
 	setDashboard int64 = iota
@@ -86,8 +89,9 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if i := slices.Index(m.Hosts, m.chosen); i >= 0 {
 		m.Shown, m.Picked = i, true
 	}
+
 	m.Alerts, m.Scraped = readings.Alerts(w), int64(w.Observer().Monitor().Looked())
-	if m.Dashboard == 0 && slices.ContainsFunc(m.Alerts,
+	if m.Dashboard == overviewDashboard && slices.ContainsFunc(m.Alerts,
 		func(a readings.Alert) bool { return a.Name == "etcdHighCommitDurations" }) { // It replaces the database size.
 		wanted = append(slices.Clone(wanted[:len(wanted)-1]), "etcd_disk_backend_commit")
 	}

@@ -14,6 +14,17 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
+// arrowLabelHeight is the height of the label of an arrow or a sign.
+const arrowLabelHeight = 14
+
+// What a place for a label costs. The cheapest place wins.
+const (
+	crossingCost   = 10  // for each line that the label hides
+	laneCost       = 25  // if it hides a lane
+	coveringCost   = 100 // if the place is not free
+	misleadingCost = 100 // if a sign's label would seem to name an arrow
+)
+
 func arrowColor(a *wire.Arrow) picture.Color {
 	switch {
 	case a.Fate == wire.Lost || a.Negative && a.Class == wire.ClassClient:
@@ -51,6 +62,7 @@ func (s *sheet) drawArrow(a *wire.Arrow) {
 	if from.Y < s.top && to.Y < s.top+labelRow { // Its end alone would seem to come from the wrong lane.
 		return
 	}
+
 	path, arrives := s.route(from, to), to.Y <= s.bottom
 	paint := picture.Paint{Stroke: arrowColor(a), Dashed: a.Fate != wire.Underway || s.live && a.Sent > s.Now}
 	if a.Chosen {
@@ -136,7 +148,9 @@ func (s *sheet) labelArrows() {
 		}
 		for k, label := range [...]string{whole + more, l.Short + more, word} {
 			width := style.Width(label) + 4
-			if k == 0 && width > l.width()-30 || label != word && width > l.width()-12 && l.Fate != wire.Lost {
+			wholeTooWide := k == 0 && width > l.width()-30
+			tooWide := label != word && width > l.width()-12
+			if wholeTooWide || tooWide && l.Fate != wire.Lost { // A lost message has room beyond its cross.
 				continue
 			}
 			if box, ok := s.placeOn(l, width, label == word); ok {
@@ -157,6 +171,7 @@ func (s *sheet) labelArrows() {
 // placeOn finds the free place for a label that hides the fewest lanes and other arrows. The label goes above an arrow
 // that is too short to carry it. Only as a last resort does it cover a disk write.
 func (s *sheet) placeOn(l *line, width float64, lastResort bool) (best scene.Rect, ok bool) {
+	const minLabeledLine = 12
 	least, slack, lift := math.Inf(1), l.width()-width-24, 0.0
 	if slack < -12 {
 		lift = 10
@@ -167,32 +182,34 @@ func (s *sheet) placeOn(l *line, width float64, lastResort bool) (best scene.Rec
 	if l.Class == wire.ClassAck {
 		wanted = l.from.X - inward
 	}
-	for step := -5.0; step <= 5 && l.width() >= 12; step += 0.5 {
+	for step := -5.0; step <= 5 && l.width() >= minLabeledLine; step += 0.5 {
 		x := (l.from.X+l.to.X)/2 + slack*step/10
-		box, cost := scene.Rect{X: x - width/2, Y: l.at(x) - 7 - lift, W: width, H: 14}, 5*math.Abs(x-wanted)/l.width()
+		box := scene.Rect{X: x - width/2, Y: l.at(x) - arrowLabelHeight/2 - lift, W: width, H: arrowLabelHeight}
+		cost := 5 * math.Abs(x-wanted) / l.width()
 		if !s.isFree(box) {
-			cost += 100
+			cost += coveringCost
 			if !lastResort || lift > 0 || !s.isUnlabeled(box) {
 				continue
 			}
 		}
 		for i := range s.lines {
 			if other := &s.lines[i]; other != l && other.crosses(box) {
-				cost += 10
+				cost += crossingCost
 				if lift > 0 && other.Arrow != nil { // It would seem to name that arrow.
 					cost = math.Inf(1)
 				}
 			}
 		}
 		if slices.ContainsFunc(s.x, func(lane float64) bool { return math.Abs(lane-x) < width/2+9 }) {
-			cost += 25
+			cost += laneCost
 		}
 		if cost < least {
 			best, least, ok = box, cost, true
 		}
 	}
 	if !ok && l.Fate == wire.Lost { // There is room beyond its cross.
-		best = scene.Rect{X: l.to.X + math.Copysign(width/2+10, l.to.X-l.from.X) - width/2, Y: l.to.Y - 7, W: width, H: 14}
+		best = scene.Rect{X: l.to.X + math.Copysign(width/2+10, l.to.X-l.from.X) - width/2,
+			Y: l.to.Y - arrowLabelHeight/2, W: width, H: arrowLabelHeight}
 		return best, s.isFree(best)
 	}
 	return best, ok

@@ -50,13 +50,16 @@ const (
 	stepWrite
 )
 
+// The range of Model.Zoom.
+const minZoom, maxZoom = -3, 5
+
 // Adjust implements viewdef.Adjustable.
 func (m *Model) Adjust(a action.Adjust) {
 	switch i := slices.Index(m.Folded, a.Text); {
 	case a.Setting == setAnchor:
 		m.Anchor = a.Number
 	case a.Setting == setZoom:
-		m.Zoom = min(max(a.Number, -3), 5)
+		m.Zoom = min(max(a.Number, minZoom), maxZoom)
 	case a.Setting == toggleRepeats:
 		m.Repeats = !m.Repeats
 	case a.Setting == toggleAll:
@@ -129,8 +132,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 	box := m.heading(c, tr.T("Messages in order"), about)
 	s := &sheet{Canvas: c, Diagram: d, folded: m.Folded, cutOff: m.CutOff, live: true}
 	s.placeLanes(box)
+
+	const minHeightForNormalZoom = 480
 	zoom := float64(m.Zoom)
-	if box.H < 480 { // so that a whole write fits
+	if box.H < minHeightForNormalZoom { // so that a whole write fits
 		zoom--
 	}
 	s.rows = rowsOf(s.instants(), d.Hop, zoom)
@@ -139,8 +144,11 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if m.Anchor != 0 {
 		anchor = m.Anchor
 	}
+
+	// The anchor is at this share of the window's height. Scrolling moves it to one of the other two.
+	const anchorShare, upShare, downShare = 0.7, 0.5, 0.9
 	room := box.H - namesHeight
-	scrolled := min(max(s.rows.at(anchor)-0.7*room, 0), max(s.rows.height-room, 0))
+	scrolled := min(max(s.rows.at(anchor)-anchorShare*room, 0), max(s.rows.height-room, 0))
 	s.window(box.Y+namesHeight, room, scrolled)
 	s.draw()
 	c.Text = s.text()
@@ -148,10 +156,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 	// The anchor moves to where it has an effect, and by at least one event.
 	c.Scroll = &picture.Scroll{}
 	if scrolled > 0 || d.Earlier {
-		c.Scroll.Up = action.Adjust{Setting: setAnchor, Number: max(min(s.rows.instant(scrolled+0.5*room), anchor-1), 1)}
+		c.Scroll.Up = action.Adjust{Setting: setAnchor, Number: max(min(s.rows.instant(scrolled+upShare*room), anchor-1), 1)}
 	}
 	if scrolled < s.rows.height-room || d.Later {
-		c.Scroll.Down = action.Adjust{Setting: setAnchor, Number: max(s.rows.instant(scrolled+0.9*room), anchor+1)}
+		c.Scroll.Down = action.Adjust{Setting: setAnchor, Number: max(s.rows.instant(scrolled+downShare*room), anchor+1)}
 	}
 	for _, way := range []action.Control{{Label: tr.T("Earlier"), Action: c.Scroll.Up},
 		{Label: tr.T("Later"), Action: c.Scroll.Down}} {

@@ -34,21 +34,24 @@ func (s *sheet) drawSign(sign *wire.Sign) {
 
 // label writes beside a lane, where it hides the fewest arrows.
 func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture.Style) {
+	// A label that reaches another lane has to say which host it is about.
 	if sign.Until == 0 && s.lane(sign.Where) >= 0 && slices.ContainsFunc(s.x, func(lane float64) bool {
 		return lane != x && math.Abs(lane-x) < style.Width(label)+13
 	}) {
 		label = sign.Where + ": " + label
 	}
 	label = style.Fit(s.Named(label), s.box.W*0.6)
+
 	best, least, width := scene.Rect{}, math.Inf(1), style.Width(label)
 	for _, left := range []float64{x + 11, x - 11 - width} {
 		for _, shift := range []float64{0, 9, -9, 16, -16} {
-			box, cost := scene.Rect{X: left, Y: y + shift - 7, W: width, H: 14}, math.Abs(shift)
+			box := scene.Rect{X: left, Y: y + shift - arrowLabelHeight/2, W: width, H: arrowLabelHeight}
+			cost := math.Abs(shift)
 			for i := range s.lines {
 				if s.lines[i].crosses(box) {
-					cost += 10
+					cost += crossingCost
 					if s.lines[i].Arrow != nil { // It would seem to name that arrow.
-						cost += 100
+						cost += misleadingCost
 					}
 				}
 			}

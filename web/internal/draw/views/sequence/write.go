@@ -91,6 +91,7 @@ func (f *followed) update(r *run.Run, lens view.Lens) {
 	} else if passed != 0 {
 		f.shownFor = readingTime
 	}
+
 	valid := f.write != nil && (later || earlier) && f.commands == len(w.Commanded())
 	if w.Now() < f.op.Return { // No later write has finished yet.
 		f.step = min(f.step, 0)
@@ -101,6 +102,7 @@ func (f *followed) update(r *run.Run, lens view.Lens) {
 		}
 		return
 	}
+
 	puts := recentPuts(w)
 	at := slices.IndexFunc(puts, func(op *client.Operation) bool { return valid && op.Request.ID == f.op.Request.ID })
 	switch {
@@ -146,6 +148,15 @@ func (f *followed) spans(at sim.Time) bool {
 
 // drawWrite draws the whole write, at the largest scale that fits.
 func (m *Model) drawWrite(c *picture.Canvas) {
+	const (
+		maxMembersInFull = 5 // A larger cluster is drawn without some commit messages.
+
+		// The zoom is lowered in steps until the write fits.
+		maxFittedZoom = 5.0
+		minFittedZoom = -4
+		fittingStep   = 0.25
+	)
+
 	f := &m.One
 	title := tr.T("One write of many")
 	about := tr.T("It was sent to %s and took %s. Time runs down, not to scale. Boxes are disk writes.",
@@ -162,7 +173,7 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 	if slices.ContainsFunc(m.Diagram.Signs, func(s wire.Sign) bool { return s.Waits }) {
 		about += " " + tr.T("Dashed boxes are waits: a member handles one batch at a time.")
 	}
-	if d := &m.Diagram; len(c.Frame.Members) > 5 && !f.Failed {
+	if d := &m.Diagram; len(c.Frame.Members) > maxMembersInFull && !f.Failed {
 		about += " " + tr.T("Commit messages that no client waits for are left out.")
 		d.Arrows = slices.DeleteFunc(slices.Clone(d.Arrows), func(a wire.Arrow) bool {
 			return a.Short == tr.T("commit") &&
@@ -172,13 +183,14 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 	if !f.Failed && !f.Inside && len(c.Frame.Groups) == 0 { // The latest event would be about another write.
 		c.Say(topic.ReplyRule(f.Request, inspect.HostNamed(f.Member), inspect.Durable(c.Frame)).With(f.Backlog.Sentence()))
 	}
+
 	box := m.heading(c, title, about)
 	s := &sheet{Canvas: c, Diagram: &m.Diagram, folded: m.Folded, cutOff: m.CutOff, live: true,
 		zero: m.Diagram.Arrows[0].Sent}
 	s.placeLanes(box)
-	room, zoom, unit := box.H-namesHeight, 5.0, max(s.Hop, f.Took/idleHops+1)
-	for zoom > -4 && rowsOf(s.instants(), unit, zoom).height > room {
-		zoom -= 0.25
+	room, zoom, unit := box.H-namesHeight, maxFittedZoom, max(s.Hop, f.Took/idleHops+1)
+	for zoom > minFittedZoom && rowsOf(s.instants(), unit, zoom).height > room {
+		zoom -= fittingStep
 	}
 	s.rows = rowsOf(s.instants(), unit, zoom+float64(m.Zoom))
 	s.window(box.Y+namesHeight, max(s.rows.height, room), 0)

@@ -14,9 +14,11 @@ import (
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
+	const panelHead = 32 // the height of a panel's title
 	memory := scene.Rect{X: c.Area.X, Y: c.Area.Y + 66, W: c.Area.W, H: 106}
 	disk := scene.Rect{X: c.Area.X, Y: memory.Y + memory.H + 12, W: c.Area.W, H: 176}
 	m.drawRow(c, c.Area.Y-8, tr.T("What the client was told"), atClient)
+
 	paint := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader}
 	panel(c, disk, tr.T("Disk"), tr.T("survives a power failure"), paint)
 	paint.Stroke = picture.Edge
@@ -25,7 +27,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	panel(c, memory, tr.T("Memory"), tr.T("needs power"), paint)
 	if m.up {
-		m.drawRow(c, memory.Y+32, tr.T("Applied, and visible to reads"), m.inMemory)
+		m.drawRow(c, memory.Y+panelHead, tr.T("Applied, and visible to reads"), m.inMemory)
 	} else {
 		words := tr.T("power lost")
 		if m.unstarted {
@@ -33,8 +35,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 		}
 		c.Pill((c.Size.W-picture.PillWidth(words))/2, memory.Y+66, words, picture.Paint{Fill: picture.Bad}, picture.Panel)
 	}
-	m.drawRow(c, disk.Y+32, tr.T("Log (%s)", "member/wal"), m.inWAL)
+	m.drawRow(c, disk.Y+panelHead, tr.T("Log (%s)", "member/wal"), m.inWAL)
 	m.drawRow(c, disk.Y+102, tr.T("Database (%s)", "member/snap/db"), m.inDatabase)
+
 	c.Say(topic.Persisted(sim.Member(1), m.synced, m.saved).Plain())
 	c.Text = c.Caption.Text
 	c.Reach(disk.Y + disk.H)

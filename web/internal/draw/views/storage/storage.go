@@ -48,6 +48,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if m.up {
 		m.applied = member.Applied()
 	}
+
 	var saved raft.Index
 	for seq := max(j.First(), 1); seq < j.Next(); seq++ {
 		switch x := j.At(seq); {
@@ -67,6 +68,7 @@ func latestWrites(w *world.World, member *etcd.Member) (writes []write) {
 		ops = append(ops, history.At(i))
 	}
 	order.Stable(ops, func(a, b client.Operation) int { return cmp.Compare(a.Call, b.Call) })
+
 	indexes, last := map[uint64]raft.Index{}, readings.LastIndex(member)
 	for i := last; i > 0 && last-i < 2*searched; i-- {
 		entry, _ := readings.EntryAt(member, i)
@@ -74,6 +76,7 @@ func latestWrites(w *world.World, member *etcd.Member) (writes []write) {
 			indexes[id] = i
 		}
 	}
+
 	_, complete := readings.EntryAt(member, 1)
 	complete = complete && last <= 2*searched // Otherwise, a write that was not found may be in an earlier entry.
 	for i := range ops {

@@ -55,6 +55,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	s.drawAxis(bottom)
 	s.cards = slices.DeleteFunc(s.cards, func(k card) bool { return k.Call > m.now })
 	s.drawConnectors()
+
 	c.Text = tr.T("A timeline.")
 	for i := range m.lanes {
 		l, band := &m.lanes[i], s.bands[i]
@@ -77,6 +78,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	for i := range s.cards {
 		s.drawRequest(i)
 	}
+
 	bottom = s.drawLegend(bottom + 10)
 	beyond := len(m.tape) > 0 && m.tape[len(m.tape)-1].At > m.origin+length
 	c.Hint(tr.T("Time runs from left to right."))
@@ -89,12 +91,13 @@ func (m *Model) Draw(c *picture.Canvas) {
 }
 
 func (s *sheet) drawAxis(bottom float64) {
+	const minTickGap = 48
 	s.Begin("axis")
 	if s.zoomed() {
 		s.drawZoomedAxis(bottom)
 		return
 	}
-	ticks := s.axis.TimeTicks(max(s.Area.W/10, 48))
+	ticks := s.axis.TimeTicks(max(s.Area.W/10, minTickGap))
 	s.TickLabels(s.axis, s.Area.Y+6, ticks, picture.Duration)
 	s.GridLines(s.axis, s.Area.Y+18, bottom, ticks)
 }
@@ -184,6 +187,7 @@ func (s *sheet) arrange(y float64) float64 {
 
 // cardsOf stacks the cards of a lane so that none covers another. It also returns their height.
 func (s *sheet) cardsOf(lane int) (cards []card, height float64) {
+	const edgeGap = 4 // between a card and the edge of the picture
 	if s.lanes[lane].kind != clientLane {
 		return nil, 0
 	}
@@ -195,10 +199,10 @@ func (s *sheet) cardsOf(lane int) (cards []card, height float64) {
 		}
 		answer, _ := s.answer(q, s.world.Now())
 		box := scene.Rect{W: max(picture.Small.Width(s.question(q)), label.Width(answer)) + 14, H: cardHeight - 4}
-		x, right := s.position(s.cardTime(q)), s.Size.W-4-box.W
+		x, right := s.position(s.cardTime(q)), s.Size.W-edgeGap-box.W
 		row := slices.IndexFunc(ends, func(end float64) bool { return end <= min(x-4, right) })
 		if row < 0 {
-			row, ends = len(ends), append(ends, 4)
+			row, ends = len(ends), append(ends, edgeGap)
 		}
 		box.X, box.Y = min(max(x-box.W/2, ends[row]), right), float64(row)*cardHeight
 		cards, ends[row] = append(cards, card{q, box, lane}), box.X+box.W+3

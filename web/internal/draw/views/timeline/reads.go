@@ -51,9 +51,11 @@ func (s *sheet) drawCheck(legend *picture.Legend) {
 		c := k.check
 		c.to = cmp.Or(c.to, min(k.Return, s.world.Now())) // It may never be answered.
 		i := slices.IndexFunc(s.lanes, func(l lane) bool { return l.kind <= copyLane && l.host == c.by })
-		if i < 0 || c.from == 0 || c.from > s.now || c.to-c.from < noticeable {
+		begun := c.from != 0 && c.from <= s.now
+		if i < 0 || !begun || c.to-c.from < noticeable {
 			continue
 		}
+
 		s.Begin("check")
 		below, paint := s.bands[i].Y+bandHeight+2, picture.Paint{Stroke: picture.Ink, Width: 3, Round: true}
 		s.Line(s.x(c.from), below, s.x(c.to), below, paint)

@@ -23,10 +23,12 @@ func (s *sheet) end(spans []span, i int) sim.Time {
 
 // visible returns the spans that are wide enough to see. An outage always counts, and so does the latest state.
 func (s *sheet) visible(l *lane) (spans []span) {
+	const maxRejoinTime = 200 * sim.Millisecond
 	for i, x := range l.spans {
 		latest := i+1 == len(l.spans) && s.x(x.from) < s.axis.End
-		if x.phase == leaderless && i > 0 && l.spans[i-1].phase == down && i+1 < len(l.spans) &&
-			l.spans[i+1].from-x.from < 200*sim.Millisecond { // It only waits for its first heartbeat.
+		restarted := x.phase == leaderless && i > 0 && l.spans[i-1].phase == down
+		short := i+1 < len(l.spans) && l.spans[i+1].from-x.from < maxRejoinTime
+		if restarted && short { // It only waits for its first heartbeat.
 			continue
 		}
 		if x.from <= s.now && (x.phase == stopped || latest || s.x(s.end(l.spans, i))-s.x(x.from) >= x.leastWidth()) {
@@ -69,6 +71,7 @@ func (s *sheet) drawSpans(lane int) {
 
 // drawOutages writes how long each one lasted. Where two labels would collide, the longer outage keeps its own.
 func (s *sheet) drawOutages(spans []span, y float64) {
+	const labelGap = 6
 	length := func(i int) sim.Time { return s.end(spans, i) - spans[i].from }
 	var outages []int
 	for i, x := range spans {
@@ -77,6 +80,7 @@ func (s *sheet) drawOutages(spans []span, y float64) {
 		}
 	}
 	order.Stable(outages, func(a, b int) int { return cmp.Compare(length(b), length(a)) })
+
 	var taken [][2]float64
 	for _, i := range outages {
 		took, color := tr.Span(length(i)), picture.Bad
@@ -87,7 +91,8 @@ func (s *sheet) drawOutages(spans []span, y float64) {
 		}
 		half := label.Width(took) / 2
 		at := max(min(s.x(spans[i].from+length(i)/2), s.axis.End-half), half)
-		if !slices.ContainsFunc(taken, func(t [2]float64) bool { return t[0] < at+half+6 && at-half-6 < t[1] }) {
+		collides := func(t [2]float64) bool { return t[0] < at+half+labelGap && at-half-labelGap < t[1] }
+		if !slices.ContainsFunc(taken, collides) {
 			s.Write(at, y, took, label.In(color).Centered().Haloed())
 			taken, s.Text = append(taken, [2]float64{at - half, at + half}), s.Text+" "+took+";"
 		}

@@ -68,6 +68,7 @@ func (m *Model) Configure(option string) bool {
 		m.zoom = length
 		return ok
 	}
+
 	s := subject{key: key}
 	switch n := inspect.MemberNumber(name); {
 	case n > 0 || name == "members":
@@ -119,7 +120,7 @@ func (m *Model) lanesOf(w *world.World) (lanes []lane) {
 		asked = []subject{{kind: roleLane}, {kind: writesLane}}
 	}
 	for _, s := range asked {
-		if s.host != 0 || s.kind > copyLane {
+		if s.host != 0 || s.kind > copyLane { // Only roles and copies can stand for every member.
 			lanes = append(lanes, lane{subject: s})
 			continue
 		}

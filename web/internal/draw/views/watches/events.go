@@ -10,6 +10,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
+const (
+	minEventWidth    = 100.0 // of a card, with the gap between two
+	usualEventWidth  = 165
+	maxEventWidth    = 200
+	eventGap         = 8
+	eventHeight      = 44
+	maxEventOverhang = 100 // how far a card may reach beyond the left end of the axis
+)
+
 var (
 	cardTitle = picture.Strong.Sized(12).In(picture.Watch)
 	cardText  = picture.Code.Sized(12)
@@ -33,21 +42,23 @@ func (m *Model) cardLines(h *chart, e inspect.Event) (title, what string) {
 
 // cardWidth returns the width that the events' cards need, with the gap between two.
 func (m *Model) cardWidth(h *chart) float64 {
-	width := 100.0
+	width := minEventWidth
 	for _, e := range m.Events {
 		title, what := m.cardLines(h, e)
 		width = max(width, cardTitle.Width(title)+26, cardText.Width(what)+26)
 	}
-	return min(width, 200)
+	return min(width, maxEventWidth)
 }
 
 // drawEvents lists the latest events as cards, the newest at the right. It returns where they end.
 func (m *Model) drawEvents(h *chart) float64 {
 	waits := h.Has("events") && !h.Fits() // It keeps the room, so that the controls below don't move.
-	if none := len(m.Events) == 0 || m.Events[len(m.Events)-1].Revision < h.axis.Low; none && !waits ||
-		h.Figure != nil && !h.Has("events") || h.Tight {
+	none := len(m.Events) == 0 || m.Events[len(m.Events)-1].Revision < h.axis.Low
+	unwanted := h.Figure != nil && !h.Has("events")
+	if none && !waits || unwanted || h.Tight {
 		return h.y
 	}
+
 	top, left := h.y+22, h.axis.Start
 	title := tr.T("Latest events")
 	if m.Recipient != "" {
@@ -63,23 +74,25 @@ func (m *Model) drawEvents(h *chart) float64 {
 	} else {
 		h.WriteIn(h.box.X, top+22, 124, title, picture.Note)
 	}
-	room := h.box.X + h.box.W - left + 8
-	fit := max(int(room/165), 2)
+
+	room := h.box.X + h.box.W - left + eventGap
+	fit := max(int(room/usualEventWidth), 2)
 	width := room / float64(fit)
-	if pitch := h.axis.At(h.axis.Low+1) - h.axis.Start; !h.stacked && pitch >= 100 {
-		width, fit = min(pitch, 200), eventsMost
+	if pitch := h.axis.At(h.axis.Low+1) - h.axis.Start; !h.stacked && pitch >= minEventWidth {
+		width, fit = min(pitch, maxEventWidth), eventsMost
 	} else if !h.stacked && waits {
 		width, fit = m.cardWidth(h), eventsMost
 	}
+
 	limit := left + room // Each card is under its revision, unless a newer card is in the way.
 	if h.stacked {
 		limit = left + width*float64(min(len(m.Events), fit))
 	}
 	for _, e := range slices.Backward(m.Events[max(len(m.Events)-fit, 0):]) {
-		card := scene.Rect{X: limit - width, Y: top, W: width - 8, H: 44}
+		card := scene.Rect{X: limit - width, Y: top, W: width - eventGap, H: eventHeight}
 		if x := h.axis.At(e.Revision); !h.stacked {
 			card.X = min(card.X, x-card.W/2)
-			if e.Revision < h.axis.Low || card.X < left-100 {
+			if e.Revision < h.axis.Low || card.X < left-maxEventOverhang {
 				break
 			}
 			h.BeginAt("tie "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
@@ -93,5 +106,5 @@ func (m *Model) drawEvents(h *chart) float64 {
 		h.WriteIn(card.X+10, top+13, card.W-16, title, cardTitle)
 		h.Write(card.X+10, top+31, cardText.FitEnd(what, card.W-16), cardText)
 	}
-	return top + 44
+	return top + eventHeight
 }

@@ -78,6 +78,7 @@ func (f *fanout) Draw(c *picture.Canvas) {
 		drawEvents(c, f.server, etcd, []scene.Point{{X: box.X, Y: y}})
 	}
 	drawEvents(c, f.group.Client, source, f.drawCrowd(c, source, crowd))
+
 	sends := tr.N(copies, "etcd feeds %s watch", "etcd feeds %s watches", tr.Grouped(int64(copies)))
 	clients := tr.N(f.group.Count, "%s client", "%s clients", count)
 	c.Begin("counts")
@@ -90,24 +91,27 @@ func (f *fanout) Draw(c *picture.Canvas) {
 
 // drawCrowd draws a dot for each watcher and a line to each row of them. It returns where the lines end.
 func (f *fanout) drawCrowd(c *picture.Canvas, source scene.Point, box scene.Rect) (ends []scene.Point) {
+	const maxSingleColumn, maxPitch, segments = 10, 40, 16
 	n := f.group.Count
-	rows := max(min(n, 10), int(math.Ceil(math.Sqrt(float64(n)*box.H/box.W))))
+	rows := max(min(n, maxSingleColumn), int(math.Ceil(math.Sqrt(float64(n)*box.H/box.W))))
 	columns := (n + rows - 1) / rows
 	rows = (n + columns - 1) / columns
-	pitch := min(box.H/float64(rows), box.W/float64(columns), 40)
+	pitch := min(box.H/float64(rows), box.W/float64(columns), maxPitch)
 	left, top := box.X+(box.W-pitch*float64(columns-1))/2, box.Y+(box.H-pitch*float64(rows-1))/2
+
 	var lines, dots [][]scene.Point
 	for i := range n {
 		at := scene.Point{X: left + pitch*float64(i%columns), Y: top + pitch*float64(i/columns)}
 		dots = append(dots, []scene.Point{at, at})
 		if i%columns == 0 {
 			var line []scene.Point
-			for step := range 17 {
-				line = append(line, along(source, at, float64(step)/16))
+			for step := range segments + 1 {
+				line = append(line, along(source, at, float64(step)/segments))
 			}
 			lines, ends = append(lines, line), append(ends, at)
 		}
 	}
+
 	c.Begin("crowd")
 	c.Lines(picture.Paint{Stroke: picture.Watch, Width: min(pitch/20, 2)}, lines...)
 	c.Lines(picture.Paint{Stroke: picture.Watch, Width: 0.72 * pitch, Round: true}, dots...)

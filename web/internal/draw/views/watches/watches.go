@@ -205,6 +205,7 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 				place(&x, w, c.Host, server, serving)
 				x.Ahead = readings.AheadOfEtcd(w, x.Seen)
 				x.Stale = v.Stale
+				// The upper half of a request's ID is its program's number.
 				if own := w.Console().LinkOf(uint64(p.Number)<<32, nil); own != console.LinkOK {
 					x.Link, x.Menu.Reconnect = x.Link.With(own), "controller mend --client "+x.Client
 					x.Blocked = x.Blocked || own == console.LinkCut
@@ -250,8 +251,9 @@ func prefixed(r kubeapi.Resource) func(key string) bool {
 
 // kubeEvents returns the latest changes to a resource, under the names that the API server gives them.
 func kubeEvents(store *mvcc.Store, r kubeapi.Resource) (events []inspect.Event) {
+	const maxSearched = 100 // revisions
 	matches := prefixed(r)
-	for c := range store.Changes(max(store.Revision()-100, store.CompactRevision(), 1)) {
+	for c := range store.Changes(max(store.Revision()-maxSearched, store.CompactRevision(), 1)) {
 		if !matches(c.KV.Key) {
 			continue
 		}
