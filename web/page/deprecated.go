@@ -84,6 +84,7 @@ type Binding struct {
 //
 // Deprecated: This is a copy, so changing it has no effect on the page.
 var Bindings = func() (list []Binding) {
+	// Each shortcut is described for n1 and the digit 7, which are then replaced with the placeholders.
 	placeholders := strings.NewReplacer("n1", "$", " 7", " #")
 	for _, s := range keys.Page {
 		list = append(list, Binding{s.Keys, placeholders.Replace(action.Describe(s.Action("n1", 7))), s.Member, s.Letter,

@@ -53,6 +53,7 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 			box.Y, p.Label.Y = p.Label.Y, p.Label.Y+height+1
 		}
 	}
+
 	d.taken = append(d.taken, box)
 	x, y, fill, edge := box.X-p.At.X, box.Y-p.At.Y, "var(--panel)", "var(--edge)"
 	if held.Stale {
@@ -86,6 +87,7 @@ func (d *drawing) badge(m *wire.Member, at Point) []El {
 	default:
 		return nil
 	}
+
 	const height = 16
 	w, top := textWidth(word, 12, true)+10, -max(d.layout.R, 22)-2
 	x := min(max(at.X, w/2), d.layout.Size.W-w/2) - at.X

@@ -16,6 +16,10 @@ type panel struct {
 const (
 	panelTitle = 34.0 // the height of the room for a panel's label
 	panelPad   = 6.0
+
+	maxPanelItemWidth = 180 // of a client's box, or of the label of a member that is alone in its panel
+	maxPanelClients   = 2
+	panelClientPitch  = 52 // from one client's box to the next
 )
 
 // follow lays out the machines again if the sides of the partition have changed.
@@ -62,20 +66,25 @@ func sideOf(groups [][]string, name string) int {
 
 // arrangeSides gives each side a panel. A client that is on one side goes in its panel if there is room.
 func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []string) {
+	// A small cluster with two sides needs less height, if every client is on one of them.
+	const minRoomyHeight, minRoomyHeightIfSmall, maxSmallCluster = 400, 265, 3
 	height := l.Size.H - l.top
-	roomy := height >= 400 || height >= 265 && len(members) <= 3 && len(sides) == 2 &&
-		!slices.ContainsFunc(clients, func(c string) bool { return sideOf(l.groups, c) == len(l.groups) })
+	roomy := height >= minRoomyHeight ||
+		height >= minRoomyHeightIfSmall && len(members) <= maxSmallCluster && len(sides) == 2 &&
+			!slices.ContainsFunc(clients, func(c string) bool { return sideOf(l.groups, c) == len(l.groups) })
 	l.Narrow = l.Narrow || roomy && !l.tiers
+
 	outside := slices.Clone(clients)
 	for _, side := range sides {
 		p, group := panel{members: side}, sideOf(l.groups, side[0])
 		if len(sides) == 2 && !l.tiers && roomy && group < len(l.groups) {
 			p.clients = slices.DeleteFunc(slices.Clone(clients), func(c string) bool { return sideOf(l.groups, c) != group })
-			p.clients = p.clients[:min(len(p.clients), 2)]
+			p.clients = p.clients[:min(len(p.clients), maxPanelClients)]
 			outside = slices.DeleteFunc(outside, func(c string) bool { return slices.Contains(p.clients, c) })
 		}
 		l.panels = append(l.panels, p)
 	}
+
 	l.lineUp(outside)
 	free := l.placeServers(servers, l.placeClients(outside, len(members)))
 	if len(outside) == 0 && !l.tiers { // Nothing is beside the panels, so they are centered.
@@ -85,6 +94,7 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 		top := l.Clients[0].Y + l.Clients[0].H + 14
 		free.Y, free.H = top, free.Y+free.H-top
 	}
+
 	l.Centre = Point{free.X + free.W/2, free.Y + free.H/2}
 	l.fitSides(free, len(members))
 	if l.Narrow && !l.tiers {
@@ -94,9 +104,10 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 		return slices.Index(members, a.Name) - slices.Index(members, b.Name)
 	})
 	for _, p := range l.panels {
-		w := min(p.W-2*panelPad, 180)
+		w := min(p.W-2*panelPad, maxPanelItemWidth)
 		for i, name := range p.clients {
-			l.Clients = append(l.Clients, Box{name, Rect{p.X + (p.W-w)/2, p.Y + panelTitle + 4 + float64(i)*52, w, 46}})
+			y := p.Y + panelTitle + 4 + float64(i)*panelClientPitch
+			l.Clients = append(l.Clients, Box{name, Rect{p.X + (p.W-w)/2, y, w, 46}})
 		}
 	}
 }
@@ -134,13 +145,14 @@ func (l *Layout) slideToSides() {
 
 // fitSides finds the largest members that fit. It gives up their labels before it makes them too small.
 func (l *Layout) fitSides(free Rect, members int) {
+	const maxRadius, maxRows = 48, 3
 	for _, detail := range [...]struct {
 		label Size
 		least float64
 	}{{Size{120, tallLabel}, 30}, {Size{108, 18}, 24}, {Size{}, least}} {
 		l.Bare = detail.label.H == 0
-		for l.R = min(l.largest(members), 48); l.R >= detail.least; l.R -= 2 {
-			for rows := 1; rows <= min(len(l.panels), 3); rows++ {
+		for l.R = min(l.largest(members), maxRadius); l.R >= detail.least; l.R -= 2 {
+			for rows := 1; rows <= min(len(l.panels), maxRows); rows++ {
 				l.dividePanels(free, rows)
 				if l.fillPanels(detail.label) {
 					return
@@ -154,7 +166,8 @@ func (l *Layout) fitSides(free Rect, members int) {
 }
 
 func (l *Layout) panelGap() float64 {
-	if l.Small || len(l.panels) > 3 {
+	const maxSpacedPanels = 3
+	if l.Small || len(l.panels) > maxSpacedPanels {
 		return 14
 	}
 	return 32
@@ -186,7 +199,7 @@ func (l *Layout) fillPanels(label Size) bool {
 	for _, p := range l.panels {
 		top := panelTitle
 		if len(p.clients) > 0 {
-			top += 52*float64(len(p.clients)) + min(max(p.H-260, 4), 24)
+			top += panelClientPitch*float64(len(p.clients)) + min(max(p.H-260, 4), 24)
 		}
 		centers := Rect{p.X + panelPad + cell.W/2, p.Y + top + out, p.W - 2*panelPad - cell.W, p.H - top - cell.H - 2}
 		points := polygon(len(p.members), centers, cell)
@@ -196,7 +209,7 @@ func (l *Layout) fillPanels(label Size) bool {
 		fits = fits && centers.W >= 0 && centers.H >= 0 && spaced(points, cell)
 		w := label.W
 		if len(points) == 1 && !l.Bare { // It has the panel to itself.
-			w = max(w, min(p.W-2*panelPad, 180))
+			w = max(w, min(p.W-2*panelPad, maxPanelItemWidth))
 		}
 		for i, at := range points {
 			l.Members = append(l.Members, Place{Name: p.members[i], At: at,

@@ -14,6 +14,7 @@ func (t *Taken) challengeCard(v *wire.LessonCard, get fact.Lookup, filled func(s
 	if t.Played <= len(t.File().Steps) { // It is still being set up.
 		return
 	}
+
 	if c.Slider != nil {
 		v.Controls = []wire.Control{Control(*c.Slider, p.Label)}
 		v.Controls[0].Chosen = t.Position
@@ -25,6 +26,7 @@ func (t *Taken) challengeCard(v *wire.LessonCard, get fact.Lookup, filled func(s
 		}
 		d.Offers = append(d.Offers, wire.Offer{Shape: offer.Shape, Transcript: cmdtext.Describe(command)})
 	}
+
 	d.Challenge.Moves = t.Tried
 	if t.Playing {
 		return

@@ -21,7 +21,7 @@ func (d *diagram) takeRunningSyncs(from uint64) {
 		if kind := r.Member.Kind; r.Kind == journal.AtMember && !found[r.Where] &&
 			(kind == etcd.SyncStarted || kind == etcd.SyncDone || kind == etcd.Crashed) {
 			found[r.Where] = true
-			missing = missing - 1
+			missing--
 			if kind == etcd.SyncStarted && r.Member.Until > 0 {
 				d.Signs = append([]wire.Sign{signOf(r)}, d.Signs...)
 			}
@@ -33,6 +33,7 @@ func (d *diagram) takeRunningSyncs(from uint64) {
 // look like a quick reply to that one.
 func (d *diagram) nameLateReplies(w *world.World) {
 	const searched = 10_000 // operations
+	const minLateHops = 40  // A reply is late only after this many times the usual delay of a message.
 	rename := func(op *client.Operation) {
 		i, ok := d.replies[op.Request.ID]
 		if !ok {
@@ -41,7 +42,7 @@ func (d *diagram) nameLateReplies(w *world.World) {
 		delete(d.replies, op.Request.ID)
 		a := &d.Arrows[i]
 		waited := a.Due - int64(op.Call)
-		if waited < 40*d.Hop || !slices.ContainsFunc(d.Arrows[:i], func(b wire.Arrow) bool {
+		if waited < minLateHops*d.Hop || !slices.ContainsFunc(d.Arrows[:i], func(b wire.Arrow) bool {
 			return b.From == a.To && b.Sent > int64(op.Call)+waited/2
 		}) {
 			return

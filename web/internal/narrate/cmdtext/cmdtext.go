@@ -25,6 +25,7 @@ func Describe(written string) wire.Transcript {
 		t.Event = true
 		return t
 	}
+
 	switch command, _ := script.Parse(first); command.(type) { // What it can't read is for the shell.
 	case script.Call, script.Health, script.Watch, script.Lock, script.Elect, script.KeepAlive:
 		line = "etcdctl " + withRealArguments(first) + bare[len(first):]
@@ -75,15 +76,16 @@ func without(line, flag string) (rest, value string) {
 }
 
 func mebibytes(size string) string {
+	const kibibyte, mebibyte = 1024, 1 << 20
 	digits, kibi := strings.CutSuffix(size, "Ki")
 	n, err := strconv.ParseFloat(digits, 64)
 	if kibi {
-		n *= 1024
+		n *= kibibyte
 	}
-	if err != nil || n < 1<<20 {
+	if err != nil || n < mebibyte {
 		return size + "B"
 	}
-	return tr.Number(strconv.FormatFloat(n/(1<<20), 'f', 1, 64)) + " MiB"
+	return tr.Number(strconv.FormatFloat(n/mebibyte, 'f', 1, 64)) + " MiB"
 }
 
 // withRealArguments replaces the names that the simulator accepts in place of addresses and IDs.

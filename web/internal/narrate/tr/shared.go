@@ -33,7 +33,7 @@ func Hold(c *Catalog) (done func()) {
 		l.Wait()
 	}
 	l.speakers++
-	if l.speakers == 1 {
+	if l.speakers == 1 { // The first holder selects the catalog, and the last one restores the previous one.
 		l.before = Current()
 		Use(c)
 	}

@@ -34,7 +34,7 @@ type openKey struct {
 // open shows a key's last value, which for a deleted key is the one before its tombstone.
 func (s *Session) open(k *snapshot.Key) Effect {
 	versions := s.db.Versions(k)
-	s.key = (&openKey{Key: k, versions: versions, chosen: len(versions) - 1})
+	s.key = &openKey{Key: k, versions: versions, chosen: len(versions) - 1}
 	if k.Deleted {
 		s.key.chosen = max(s.key.chosen-1, 0)
 	}
@@ -76,10 +76,12 @@ func (s *Session) keyPanel() []h.Node {
 
 // history draws the versions around the chosen one as the Keys view does, and returns the chosen one.
 func (s *Session) history() (_ h.Node, chosen snapshot.Record, _ error) {
-	const gutter = 80
+	const gutter, minColumn = 80, 84
 	k, width := s.key, min(s.Width, panelWidth)
-	column := max(picture.Tick.Width(text.Decimal(k.Revision))+16, 84)
+	column := max(picture.Tick.Width(text.Decimal(k.Revision))+16, minColumn)
 	shown := min(max(int((width-gutter)/column), 2), len(k.versions))
+
+	// The window moves only as far as it must to show the chosen version and its neighbors.
 	k.first = min(max(k.first, k.chosen-shown+2), max(k.chosen-1, 0), len(k.versions)-shown)
 	row := keys.Row{Key: tr.T("value"), Exact: k.Name}
 	for i := k.first; i < k.first+shown; i++ {
@@ -95,6 +97,7 @@ func (s *Session) history() (_ h.Node, chosen snapshot.Record, _ error) {
 		}
 		row.Versions = append(row.Versions, v)
 	}
+
 	c := picture.NewFigure(nil, scene.Size{W: width}, nil, picture.Figure{})
 	c.Area = scene.Rect{W: width}
 	keys.DrawAlone(c, row, chosen.Revision)

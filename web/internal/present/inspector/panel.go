@@ -95,6 +95,7 @@ func (s *Session) resultsPanel() []h.Node {
 	case r.count > len(r.keys):
 		note += " " + tr.T("These are the %d largest. Search to find others.", len(r.keys))
 	}
+
 	var most int64
 	for _, k := range r.keys {
 		most = max(most, k.StoredBytes)

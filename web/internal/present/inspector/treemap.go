@@ -68,7 +68,8 @@ func (l *level) layOut(size scene.Size) {
 	rest := tile{Group: l.all, isRest: true}
 	l.tiles = nil
 	for _, g := range l.groups {
-		if g.Stored == 0 || float64(g.Stored)*size.W*size.H < leastTileArea*float64(l.all.Stored) && g.Keys < rest.Keys {
+		tooSmall := float64(g.Stored)*size.W*size.H < leastTileArea*float64(l.all.Stored)
+		if g.Stored == 0 || tooSmall && g.Keys < rest.Keys { // A small group that is all that is left keeps its name.
 			break
 		}
 		l.tiles, weights = append(l.tiles, tile{Group: g}), append(weights, float64(g.Stored))
@@ -159,6 +160,14 @@ var tileFont = textsize.Font{Size: 12, Bold: true}
 
 // tile draws history above current values, and puts the label on the taller of the two.
 func (s *Session) tile(i int, size scene.Size) []h.Node {
+	// What a tile shows depends on the size of the part that has the label, in pixels.
+	const (
+		minLabelWidth, minLabelHeight = 40, 20
+		minTwoLineHeight              = 36
+		minLargeWidth, minLargeHeight = 150, 60
+		minCalloutSide                = 200
+	)
+
 	l := s.level()
 	t, name := l.tiles[i], tr.T("the rest")
 	if !t.isRest {
@@ -166,9 +175,10 @@ func (s *Session) tile(i int, size scene.Size) []h.Node {
 	} else if i == 0 {
 		name = tr.T("%s, too small to draw one by one", keyCount(t.Keys))
 	}
+
 	history := float64(t.Stored-t.Current) / float64(max(t.Stored, 1))
 	width, height := t.box.W*size.W/100, t.box.H*size.H/100*max(history, 1-history)
-	isLarge, short := width > 150 && height > 60, name
+	isLarge, short := width > minLargeWidth && height > minLargeHeight, name
 	if !isLarge && tileFont.Width(name) > width-10 {
 		short = path.Base(name)
 	}
@@ -177,8 +187,8 @@ func (s *Session) tile(i int, size scene.Size) []h.Node {
 	}
 	squeeze := h.If(!isLarge && tileFont.Width(short) > width-8, h.Class("tight"))
 	count := h.If(isLarge && t.Keys > 1 && len(l.tiles) > 1, " · "+keysIn(t.Group))
-	label := h.If(width > 40 && height > 20, h.List(h.El("b", squeeze, short),
-		h.If(height > 36, h.El("small", tr.Size(t.Stored), count))))
+	label := h.If(width > minLabelWidth && height > minLabelHeight, h.List(h.El("b", squeeze, short),
+		h.If(height > minTwoLineHeight, h.El("small", tr.Size(t.Stored), count))))
 	about := tr.T("%s: %s current, %s history, %s", name, tr.Size(t.Current), tr.Size(t.Stored-t.Current),
 		keysIn(t.Group))
 	nodes := h.List(button(do("zoom", i), h.Class("snap-tile"), h.Flag("data-large", isLarge), h.Title(about),
@@ -186,7 +196,9 @@ func (s *Session) tile(i int, size scene.Size) []h.Node {
 		style("left:%.3f%%;top:%.3f%%;width:%.3f%%;height:%.3f%%", t.box.X, t.box.Y, t.box.W, t.box.H),
 		h.El("span", h.Class("is-history"), style("height:%.2f%%", 100*history), h.If(history > 0.5, label)),
 		h.El("span", h.Class("is-current"), style("height:%.2f%%", 100-100*history), h.If(history <= 0.5, label))))
-	if k := t.Heaviest; !t.isRest && 3*k.StoredBytes > l.all.Stored && width > 200 && height > 200 {
+
+	roomy := width > minCalloutSide && height > minCalloutSide
+	if k := t.Heaviest; !t.isRest && 3*k.StoredBytes > l.all.Stored && roomy { // One key is over a third of the level.
 		nodes = append(nodes, s.callout(t, k))
 	}
 	return nodes

@@ -80,15 +80,17 @@ func Result(c *wire.Compared, width float64) []h.Node {
 	case c.Percent < 100:
 		return widget.Simulating(c.Percent)
 	}
+
 	verdict, differ := tr.T("The two runs are identical."), int64(-1)
 	if c.Parts == 0 {
 		verdict = tr.T("The runs diverge from the start.")
 	} else if c.Parts > 0 {
 		verdict = tr.T("The runs diverge at %s.", tr.Clock(c.Parts))
 	}
-	if c.Parts >= c.At && (c.Next == 0 || c.Parts < c.Next) {
+	if c.Parts >= c.At && (c.Next == 0 || c.Parts < c.Next) { // The runs diverge within the part that the diagrams show.
 		differ = c.Parts
 	}
+
 	at, moments := text.Decimal(c.At), c.Moments
 	if !slices.ContainsFunc(moments, func(m wire.Choice) bool { return m.Value == at }) {
 		moments = append(moments, wire.Choice{Value: at, Text: tr.Clock(c.At)})

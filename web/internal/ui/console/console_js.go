@@ -40,6 +40,11 @@ const (
 	minHeight = 60 // of the output, in pixels; the style sheet sets the maximum
 
 	characterWidth = 7.8 // in pixels
+	resizeStep     = 20  // pixels for each press of an arrow key
+	maxEndDistance = 20  // pixels, which is about a line
+	farBottom      = 1e7 // a scroll position beyond the end of any output
+
+	maxLastBytes = 400 // of the line that is repeated beside the prompt
 )
 
 // New returns the console of a page.
@@ -64,7 +69,7 @@ func New(env *ui.Env) *Console {
 	})
 	env.On(grip, "keydown", func(e dom.Event) {
 		if by := ui.Direction(e).Y; by != 0 {
-			c.resize(-20 * by)
+			c.resize(-resizeStep * by)
 			e.Consume()
 		}
 	})
@@ -126,7 +131,7 @@ func (c *Console) key(e dom.Event) {
 	switch by := int(ui.Direction(e).Y); {
 	case e.Key() == "Enter" && !e.ShiftKey() && !e.Get("isComposing").Bool():
 		c.submit()
-	case by != 0 && (!strings.Contains(line, "\n") || c.history.Holds(line)):
+	case by != 0 && (!strings.Contains(line, "\n") || c.history.Holds(line)): // Otherwise the cursor moves.
 		c.set(c.history.Move(by, line))
 	case e.Key() == "c" && e.CtrlKey() && !c.hasSelection():
 		c.set("")
@@ -189,6 +194,7 @@ func (c *Console) Print(lines []wire.Line) {
 			last = l
 		}
 	}
+
 	c.scrollback.add(lines)
 	c.changed()
 	c.env.El("output-toggle").Show(true)
@@ -208,7 +214,7 @@ func (c *Console) Print(lines []wire.Line) {
 }
 
 // atEnd reports whether the output is scrolled to its end, give or take a line.
-func (c *Console) atEnd() bool { return c.output.Unseen().H < 20 }
+func (c *Console) atEnd() bool { return c.output.Unseen().H < maxEndDistance }
 
 func (c *Console) scrolled() {
 	c.reading = !c.atEnd()
@@ -237,7 +243,7 @@ func (c *Console) SaveOutput() { c.env.Save(dom.Blob(c.scrollback.log(), "text/p
 func (c *Console) showLast(l wire.Line) {
 	short := l.Text
 	if l.Kind != wire.LineErr {
-		short = strings.ReplaceAll(short[:min(len(short), 400)], "\n", " · ")
+		short = strings.ReplaceAll(short[:min(len(short), maxLastBytes)], "\n", " · ")
 	}
 	c.env.SetText("last", short)
 	c.env.El("last").SetClass("last " + l.Kind.String())
@@ -297,7 +303,7 @@ func (c *Console) showOutput(open bool) {
 	c.output.Show(open)
 	c.env.El("output-toggle").SetAttribute("aria-expanded", strconv.FormatBool(open))
 	c.env.El("app").Toggle("data-lines", open)
-	c.output.ScrollTo(scene.Point{Y: 1e7})
+	c.output.ScrollTo(scene.Point{Y: farBottom})
 	c.measure()
 }
 

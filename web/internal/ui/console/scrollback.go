@@ -45,10 +45,11 @@ func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 	first := len(s.kept)
 	for size := 0; first > 0 && len(s.kept)-first < shownLines; first-- {
 		size += len(s.kept[first-1].Text)
-		if size > shownBytes && first < len(s.kept) {
+		if size > shownBytes && first < len(s.kept) { // The newest line is shown however long it is.
 			break
 		}
 	}
+
 	for _, l := range s.kept[max(first, s.to-s.lost):] {
 		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0),
 			h.If(l.Login != "", h.Attr("data-login", l.Login)))
@@ -64,6 +65,7 @@ func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 		}
 		nodes = append(nodes, node)
 	}
+
 	dropped = min(s.lost+first, s.to) - s.from
 	s.from, s.to = s.lost+first, s.lost+len(s.kept)
 	return nodes, dropped

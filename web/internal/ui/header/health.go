@@ -33,6 +33,7 @@ func summarize(f *wire.Frame) health {
 			bad = append(bad, fact)
 		}
 	}
+
 	anyBad := len(bad) > 0
 	s := health{tone: wire.Bad, details: []string{tr.T("no leader")}}
 	if leader := machine.Leader(f); leader != "" {
@@ -45,6 +46,7 @@ func summarize(f *wire.Frame) health {
 	if alarms := facts["alarms"]; alarms.Tone == wire.Bad && machine.Leader(f) != "" {
 		s.details[0] = alarms.Value
 	}
+
 	warning := cmp.Or(facts["quota"], facts["hardware"], facts["lag"])
 	slow := warning.Tone == wire.Warn
 	if slow && !anyBad {
@@ -52,6 +54,7 @@ func summarize(f *wire.Frame) health {
 	} else if slow && facts["alarms"].Tone != wire.Bad && machine.Leader(f) != "" {
 		s.details[0] = warning.Value
 	}
+
 	hosts := facts["hosts"]
 	// A leader that has just won has yet to be followed, which is too brief to call the cluster degraded.
 	writable := facts["writes"].Tone == wire.Good || facts["writes"].Tone == wire.Warn

@@ -53,6 +53,7 @@ func (m *Menu) OpenFrom(popup action.Popup, items func() []h.Node) {
 		anchor = trigger.Box()
 		trigger.SetAttribute("aria-expanded", "true")
 	}
+
 	size, page := m.env.El("menu").Box(), m.env.El("page").Box()
 	at := scene.Point{X: anchor.X, Y: anchor.Y + anchor.H + gap}
 	if at.X+size.W > page.X+page.W-gap {
@@ -60,7 +61,9 @@ func (m *Menu) OpenFrom(popup action.Popup, items func() []h.Node) {
 	}
 	task := m.env.El("drawer").Find(".your-turn") // A learner needs to read it in order to choose.
 	hidesTask := task.Exists() && m.within(at, size, page).Overlaps(task.Box()) && anchor.Y-page.Y > size.H+2*gap
-	if hidesTask || at.Y+size.H > page.Y+page.H-gap && anchor.Y-page.Y > page.H/2 {
+	overflows := at.Y+size.H > page.Y+page.H-gap
+	inLowerHalf := anchor.Y-page.Y > page.H/2
+	if hidesTask || overflows && inLowerHalf {
 		at.Y = anchor.Y - gap - size.H
 	}
 	m.moveTo(at)
@@ -68,6 +71,7 @@ func (m *Menu) OpenFrom(popup action.Popup, items func() []h.Node) {
 
 // OpenBeside opens the menu next to something in the picture, on a side where it covers no member if there is one.
 func (m *Menu) OpenBeside(popup action.Popup, items func() []h.Node, subject scene.Rect) {
+	const subjectWeight = 100 // Covering the subject counts as much as covering this many other machines.
 	if !m.show(popup, items) {
 		return
 	}
@@ -81,7 +85,7 @@ func (m *Menu) OpenBeside(popup action.Popup, items func() []h.Node, subject sce
 		box := m.within(at, size, page)
 		covered := 0
 		if box.Overlaps(subject) {
-			covered = 100
+			covered = subjectWeight
 		}
 		for _, other := range m.env.El("machines").FindAll("button") {
 			if box.Overlaps(other.Box()) {

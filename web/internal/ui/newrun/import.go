@@ -84,6 +84,7 @@ func (i Imported) Report() (report []h.Node) {
 	if i.Problem != nil || len(i.Pairs) == 0 {
 		return report
 	}
+
 	used, ignored := h.El("ul"), h.El("ul")
 	for _, p := range i.Used {
 		used.Add(h.El("li", h.El("code", "--"+p.Key+"="+p.Value)))
@@ -100,6 +101,7 @@ func (i Imported) Report() (report []h.Node) {
 	for _, reason := range reasons {
 		ignored.Add(h.El("li", h.El("code", strings.Join(flags[reason], " ")), h.El("span", reason)))
 	}
+
 	start := widget.Submit("ok", h.Class("primary"), tr.T("Start this cluster"))
 	if len(i.Refusals) > 0 {
 		start = widget.Submit("ok", tr.T("Simulate it anyway"))

@@ -96,7 +96,8 @@ func (l *loop) tick(now float64) {
 // resting reports whether to skip an animation frame. The first screen may be left running for long, so it makes do
 // with 30 a second.
 func (l *loop) resting(now float64) bool {
-	return now-l.sentAt < 28 && len(l.queue) == 0 && l.env.Frame != nil && l.env.Frame.Run.Example
+	const minTickGap = 28 // ms; at 60 Hz, this lets every second animation frame through
+	return now-l.sentAt < minTickGap && len(l.queue) == 0 && l.env.Frame != nil && l.env.Frame.Run.Example
 }
 
 func (l *loop) wanted() bool {
@@ -120,6 +121,7 @@ func (l *loop) send(now float64) {
 	}
 	l.wantsAll, l.idle, l.waiting, l.sentAt = false, false, true, now
 	l.sent, l.queue = l.queue, nil
+
 	data, err := wire.Encode(&t)
 	if err != nil {
 		l.fail(err.Error())

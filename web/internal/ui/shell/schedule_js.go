@@ -71,7 +71,8 @@ func (s *schedule) next() int {
 		return bits.TrailingZeros(rest)
 	}
 	others := s.due &^ (1 << partStage)
-	if others == 0 || !s.stageLast && s.due != others {
+	stageDue := s.due != others
+	if others == 0 || !s.stageLast && stageDue {
 		return partStage
 	}
 	part := (s.turn + 1) % partCount
@@ -82,14 +83,16 @@ func (s *schedule) next() int {
 }
 
 func (s *schedule) paint(part int) {
+	const decay = 0.95 // of the worst time, with each painting
 	s.due &^= 1 << part
 	s.stageLast = part <= partSpots
 	if !s.stageLast {
 		s.turn = part
 	}
+
 	start := dom.Now()
 	s.parts[part](s.env.Frame)
-	s.took[part] = max(dom.Now()-start, 0.95*s.took[part]) // A table or the events don't change in every frame.
+	s.took[part] = max(dom.Now()-start, decay*s.took[part]) // A table or the events don't change in every frame.
 	if s.blank != 0 {
 		s.blank &^= 1 << part
 		if s.blank == 0 {

@@ -17,11 +17,14 @@ type scroll struct {
 // scrollStep is how far the wheel or a finger moves for one step, in pixels.
 const scrollStep = 50
 
+// linesPerStep is the same for a wheel that counts lines.
+const linesPerStep = 3
+
 func (s *Stage) listenToScroll() {
 	s.env.On(s.canvas, "wheel", func(e dom.Event) {
 		by := e.Mouse().DeltaY()
 		if e.Mouse().DeltaMode() != 0 { // It counts lines.
-			by *= scrollStep / 3
+			by *= scrollStep / linesPerStep
 		}
 		if !e.CtrlKey() && s.scrollBy(by) {
 			e.PreventDefault()
@@ -54,7 +57,7 @@ func (s *Stage) scrollBy(pixels float64) bool {
 	if s.beyond(pixels) == nil {
 		return false
 	}
-	if s.scroll.distance*pixels < 0 {
+	if s.scroll.distance*pixels < 0 { // The gesture has changed direction.
 		s.scroll.distance = 0
 	}
 	s.scroll.distance += pixels

@@ -25,6 +25,8 @@ const (
 	maxZoom   = 5
 	longPress = 500 // ms
 	steady    = 8   // pixels that a resting finger may move
+
+	wheelPerZoom = 300 // how far the wheel turns to magnify by a factor of e
 )
 
 // listenToZoom handles a pinch, a long press, dragging a magnified picture, and the wheel with Ctrl, which is also how
@@ -35,7 +37,7 @@ func (s *Stage) listenToZoom() {
 	s.env.On(s.canvas, "wheel", func(e dom.Event) {
 		if e.CtrlKey() && zoomable() {
 			e.PreventDefault()
-			s.zoomBy(math.Exp(-e.Mouse().DeltaY()/300), e.Point())
+			s.zoomBy(math.Exp(-e.Mouse().DeltaY()/wheelPerZoom), e.Point())
 		}
 	})
 	timer := s.env.NewTimer(func() {
@@ -57,7 +59,7 @@ func (s *Stage) listenToZoom() {
 		if e.ByTouch() || z.times > 1 && !s.network.drawing && !e.Target().Closest(".msg, .arrow, button").Exists() {
 			z.fingers = append(z.fingers, finger{e.PointerID(), e.Point()})
 		}
-		if len(z.fingers) == 2 {
+		if len(z.fingers) == 2 { // The gesture is a pinch, so the first finger was not drawing.
 			s.dropStroke()
 		}
 	})

@@ -48,9 +48,10 @@ func NewScale(t *wire.Timeline, shown Window, width float64) Scale {
 	for _, m := range events(t) {
 		extend(m.At)
 	}
+
 	last := s.knots[len(s.knots)-1].at
 	rest := max(shortestWhole, min(last, 2*second))
-	for rest < (t.End-last)*21/20 {
+	for rest < (t.End-last)*21/20 { // This leaves at least 5% to spare.
 		rest += rest / 2
 	}
 	s.whole = last + rest
@@ -109,8 +110,9 @@ func (s Scale) Pan(share float64) Window {
 
 // tickStep returns a round duration that takes at least a number of pixels.
 func (s Scale) tickStep(pixels float64) int64 {
+	const minStep, hour = 100, 3600 * second // µs
 	least := s.At(pixels) - s.From
-	for step := int64(100); step < 10*second; step *= 10 {
+	for step := int64(minStep); step < 10*second; step *= 10 {
 		for _, times := range [...]int64{1, 2, 5} {
 			if step*times >= least {
 				return step * times
@@ -122,7 +124,7 @@ func (s Scale) tickStep(pixels float64) int64 {
 			return seconds * second
 		}
 	}
-	return (least/(3600*second) + 1) * 3600 * second
+	return (least/hour + 1) * hour
 }
 
 // tickLabel writes an instant with just the digits that tell ticks of a step apart.

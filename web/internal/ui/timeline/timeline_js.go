@@ -35,6 +35,13 @@ const (
 	redrawEvery = 250  // ms, while the run plays: the drawing is large and hardly changes
 	spokenEvery = 1000 // ms; nobody listens faster
 	nearPixels  = 6    // how near a pointer has to be to an event to mean it
+
+	zoomStep = 2.0 // the factor of a zoom action, and the most that one move of a pinch zooms
+
+	wheelPerZoom   = 300  // how far the wheel turns to change the window's length by all of it
+	wheelPerPan    = 600  // how far it turns to move the window by its length
+	minWheelChange = -0.4 // of the window's length, in one wheel event
+	maxWheelChange = 0.6
 )
 
 // New returns the timeline of a page.
@@ -61,6 +68,7 @@ func New(env *ui.Env) *Timeline {
 
 // PaintControls paints the buttons and the playhead, which change in every frame.
 func (t *Timeline) PaintControls(f *wire.Frame) {
+	const reachDivisor = 200 // An event within this fraction of the run is described along with the playhead.
 	p := &f.Playback
 	t.env.Paint("playback", Playback(p))
 	t.env.Paint("pace", Pace(f))
@@ -69,7 +77,7 @@ func (t *Timeline) PaintControls(f *wire.Frame) {
 	seek.Field().SetValue(text.Decimal(p.Now))
 	if now := dom.Now(); !p.Playing || now-t.spokenAt > spokenEvery {
 		t.spokenAt = now
-		seek.SetAttribute("aria-valuetext", t.env.Names().Show(describe(&f.Timeline, p.Now, p.End/200)))
+		seek.SetAttribute("aria-valuetext", t.env.Names().Show(describe(&f.Timeline, p.Now, p.End/reachDivisor)))
 	}
 	if p.Now > t.scale.To { // The drawing can't wait for its turn, or the playhead would be off its end.
 		t.Paint(f)
@@ -116,9 +124,9 @@ func (t *Timeline) Zoom(how action.Simple) {
 	}
 	switch how {
 	case action.ZoomIn:
-		t.show(s.Zoom(0.5, now))
+		t.show(s.Zoom(1/zoomStep, now))
 	case action.ZoomOut:
-		t.show(s.Zoom(2, now))
+		t.show(s.Zoom(zoomStep, now))
 	case action.ZoomNow:
 		t.show(s.Span(now-second/10, second/5))
 	case action.ZoomElection:
@@ -154,13 +162,14 @@ func (t *Timeline) moved(e dom.Event) {
 		t.pointers[id] = x
 		for other, at := range t.pointers {
 			if other != id && x != at {
-				t.show(t.scale.Zoom(min(2, max(0.5, math.Abs((before-at)/(x-at)))), t.scale.At(at)))
+				t.show(t.scale.Zoom(min(zoomStep, max(1/zoomStep, math.Abs((before-at)/(x-at)))), t.scale.At(at)))
 			}
 		}
 		if len(t.pointers) == 1 {
 			t.seek(x)
 		}
 	}
+
 	tip := t.env.El("tl-tip")
 	tip.SetTextContent(t.env.Names().Show(describe(&t.env.Frame.Timeline, t.instant(x), 0)))
 	tip.Show(true)
@@ -174,9 +183,9 @@ func (t *Timeline) wheeled(e dom.Event) {
 	case t.scale.To == 0 || !e.CtrlKey() && t.shown == Window{}:
 		return
 	case e.CtrlKey():
-		t.show(t.scale.Zoom(1+max(-0.4, min(0.6, by/300)), t.scale.At(t.position(e))))
+		t.show(t.scale.Zoom(1+max(minWheelChange, min(maxWheelChange, by/wheelPerZoom)), t.scale.At(t.position(e))))
 	default:
-		t.show(t.scale.Pan(by / 600))
+		t.show(t.scale.Pan(by / wheelPerPan))
 	}
 	e.PreventDefault()
 }

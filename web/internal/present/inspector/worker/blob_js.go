@@ -34,6 +34,8 @@ func newBlob(value js.Value) *blob {
 func (b *blob) ReadAt(p []byte, offset int64) (int, error) {
 	const small, maxSkipped = 32 << 10, 256 << 10
 	end := offset + int64(len(p))
+
+	// A stream only moves forward, so it serves a read that is at most a little ahead of it and within its end.
 	if s := b.stream; s == nil || offset < s.offset || offset > s.offset+maxSkipped || end > s.end {
 		if len(p) <= small || end > b.size {
 			return b.readOnce(p, offset)

@@ -12,6 +12,9 @@ import (
 // The height of the line that a request follows, and of the labels above and below it.
 const pathY, aboveY, belowY = 78.0, 18.0, 136.0
 
+// linkGap is the distance between a link and the shapes at its ends.
+const linkGap = 6
+
 // path draws a request's way from a client through one member to its disk.
 func path(s *sketch) {
 	w, radius, box := s.Size.W, 40.0, 96.0
@@ -20,7 +23,7 @@ func path(s *sketch) {
 	}
 	client := scene.Rect{X: w * 0.04, Y: pathY - 22, W: box, H: 44}
 	member, disk := w*0.55, w*0.96-radius*0.8
-	if s.fault.mark >= stopped {
+	if s.fault.mark >= stopped { // The fault is not on the way from the client, so that link can be shorter.
 		member = w * 0.45
 	}
 	s.Box(client, 10, picture.Paint{Fill: picture.Panel, Stroke: picture.Data})
@@ -30,9 +33,9 @@ func path(s *sketch) {
 		s.Write(client.X+box/2, pathY+36, tr.T("or peer"), picture.Note.Centered())
 	default:
 	}
-	s.link(client.X+box+6, member-radius-6)
+	s.link(client.X+box+linkGap, member-radius-linkGap)
 	s.process(member, radius)
-	s.disk(member+radius+6, disk, radius*0.8)
+	s.disk(member+radius+linkGap, disk, radius*0.8)
 	s.Reach(belowY + 4)
 }
 
@@ -85,6 +88,7 @@ func (s *sketch) padlock(x float64) {
 
 // process draws the member.
 func (s *sketch) process(x, radius float64) {
+	const maxStacked = 3 // circles, if several members are affected
 	ink, ground := s.colors()
 	paint, name := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader, Width: 2}, "etcd"
 	switch s.fault.mark {
@@ -96,7 +100,7 @@ func (s *sketch) process(x, radius float64) {
 		paint, name = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Dashed: true}, "etcd?"
 	default:
 	}
-	for behind := float64(min(len(s.finding.Members), 3) - 1); behind > 0; behind-- {
+	for behind := float64(min(len(s.finding.Members), maxStacked) - 1); behind > 0; behind-- {
 		s.Circle(x+2*behind, pathY-5*behind, radius, paint)
 	}
 	s.Circle(x, pathY, radius, paint)
@@ -106,6 +110,7 @@ func (s *sketch) process(x, radius float64) {
 	} else if len(members) > 1 {
 		s.Write(x, belowY, tr.T("%d members", len(members)), picture.Note.Centered())
 	}
+
 	corner := scene.Point{X: x + radius*0.72, Y: pathY - radius*0.72}
 	switch s.fault.mark {
 	case frozen:
@@ -133,7 +138,7 @@ func (s *sketch) process(x, radius float64) {
 // disk draws the member's disk around x, and the way to it.
 func (s *sketch) disk(from, x, half float64) {
 	ink, ground := s.colors()
-	to, paint := x-half-6, picture.Paint{Fill: picture.Panel, Stroke: picture.Disk}
+	to, paint := x-half-linkGap, picture.Paint{Fill: picture.Panel, Stroke: picture.Disk}
 	middle := (from + to) / 2
 	s.Line(from, pathY, to, pathY, picture.Paint{Stroke: picture.Edge, Width: 2})
 	label := x
@@ -157,7 +162,7 @@ func (s *sketch) disk(from, x, half float64) {
 	if s.fault.mark == diskLost {
 		s.Cross(x, pathY+6)
 	}
-	if s.fault.mark >= diskSlow {
+	if s.fault.mark >= diskSlow { // The fault is on the disk.
 		s.say(label, aboveY)
 	}
 }

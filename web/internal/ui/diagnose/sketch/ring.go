@@ -20,9 +20,10 @@ type seat struct {
 // seats returns the members, with the affected ones last. It names only those whose part the input shows.
 func (s *sketch) seats() (list []seat) {
 	const most = 9
+	const assumedSize = 3
 	id, size, named := s.finding.Cause.Index(), s.cluster.Size, s.finding.Members
 	if size == 0 || size == 1 && id != diagnose.MemberDown {
-		size = 3
+		size = assumedSize
 	}
 	affected := max(1, len(named))
 	if id == diagnose.QuorumLost {
@@ -31,6 +32,7 @@ func (s *sketch) seats() (list []seat) {
 			named, affected = nil, (size+1)/2
 		}
 	}
+
 	var others []string
 	for _, p := range s.cluster.Peers {
 		if !slices.Contains(named, p.Name) {
@@ -44,6 +46,7 @@ func (s *sketch) seats() (list []seat) {
 	if len(others) != rest {
 		others = nil
 	}
+
 	for i := range min(rest+affected, most) {
 		names, n := others, i
 		if i >= rest {
@@ -59,10 +62,11 @@ func (s *sketch) seats() (list []seat) {
 
 // ring draws the affected members on the right, the others on the left, and the links between them all.
 func ring(s *sketch) {
+	const maxLargeSeats = 5 // More members are drawn small.
 	seats := s.seats()
 	first := slices.IndexFunc(seats, func(m seat) bool { return m.affected })
 	radius, middle, reach := 26.0, 98.0, scene.Point{X: min(s.Size.W/4-33, 90), Y: 46}
-	if len(seats) > 5 {
+	if len(seats) > maxLargeSeats {
 		radius, middle, reach.Y = 14, 108, 66
 	} else if max(first, len(seats)-first) > 2 {
 		radius, reach.Y = 23, 62
@@ -122,6 +126,7 @@ func (s *sketch) links(seats []seat) {
 
 // seat draws a member, with its name on the outer side of the ring.
 func (s *sketch) seat(m seat, radius float64, isUpper bool) {
+	const minRadiusForWord = 20
 	ink, ground := s.colors()
 	p, outward := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader, Width: 2}, radius+12
 	if isUpper {
@@ -137,6 +142,7 @@ func (s *sketch) seat(m seat, radius float64, isUpper bool) {
 	} else {
 		s.Circle(m.at.X, m.at.Y, radius, p)
 	}
+
 	inside := picture.Strong.Centered()
 	switch {
 	case m.affected && s.fault.mark == down:
@@ -144,7 +150,7 @@ func (s *sketch) seat(m seat, radius float64, isUpper bool) {
 	case m.name != "" && inside.Width(m.name) < 2*radius-8:
 		s.Write(m.at.X, m.at.Y, m.name, inside)
 		m.name = ""
-	case radius > 20:
+	case radius > minRadiusForWord:
 		s.Write(m.at.X, m.at.Y, "etcd", picture.Note.Centered())
 	}
 	if m.name != "" {
@@ -160,19 +166,21 @@ func (s *sketch) footnote(seats []seat, y float64) {
 			running++
 		}
 	}
+
 	need, style := len(seats)/2+1, picture.Note.Centered()
+	x, top, width := s.Size.W/2, y-10, s.Size.W-16
 	switch {
 	case len(seats) != s.cluster.Size && s.cluster.Size <= 1:
-		y = s.Paragraph(s.Size.W/2, y-10, s.Size.W-16,
+		y = s.Paragraph(x, top, width,
 			tr.T("Drawn with %d members. The input does not say how many there are.", len(seats)), style)
 	case !s.finding.Likely && (id == diagnose.QuorumLost || id == diagnose.MemberDown):
-		y = s.Paragraph(s.Size.W/2, y-10, s.Size.W-16,
+		y = s.Paragraph(x, top, width,
 			tr.T("That would leave %d of %d. A quorum is %d.", running, len(seats), need), style)
 	case id == diagnose.QuorumLost:
-		y = s.Paragraph(s.Size.W/2, y-10, s.Size.W-16,
+		y = s.Paragraph(x, top, width,
 			tr.T("At most %d of %d running. A quorum is %d.", running, len(seats), need), style.In(picture.Bad).Heavy())
 	case id == diagnose.MemberDown:
-		y = s.Paragraph(s.Size.W/2, y-10, s.Size.W-16,
+		y = s.Paragraph(x, top, width,
 			tr.T("%d of %d down. A quorum is %d.", len(seats)-running, len(seats), need), style)
 	default:
 		y -= 20
