@@ -65,8 +65,9 @@ func alternatives(text string) (list []string) {
 		ends, format = []int{int(from[0]), int(to[0])}, "%c"
 	case ends == nil:
 		return nil
-	case len(from) > 1 && from[0] == '0':
-		format = "%0" + strconv.Itoa(min(max(len(from), len(to)), 20)) + "d"
+	case len(from) > 1 && from[0] == '0': // {01..10} pads its numbers with zeros.
+		const maxWidth = 20
+		format = "%0" + strconv.Itoa(min(max(len(from), len(to)), maxWidth)) + "d"
 	}
 	for n := ends[0]; ; n += min(max(ends[1]-n, -1), 1) {
 		list = append(list, fmt.Sprintf(format, n))

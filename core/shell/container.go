@@ -135,6 +135,7 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 		m.refuse("setting "+variable+" in a container without a shell", "Put env before it, or use sh -c.")
 		return false
 	}
+	// A name that is not known yet may expand to the command as well.
 	if len(m.argv) == 0 && c.name != open || len(m.argv) == 1 && isShell(base(m.argv[0])) {
 		m.refuse("an interactive shell in a container",
 			"Put the command on the same line, as in: kubectl exec -n kube-system etcd-n1 -- etcdctl member list")
@@ -149,6 +150,7 @@ func namesEtcd(name string) bool {
 	pieces := strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_/.^$", r) })
 	others := strings.Fields("apiserver backup defrag exporter guard manager metrics operator proxy restore scheduler")
 	at := slices.IndexFunc(pieces, func(piece string) bool { return strings.TrimRight(piece, "0123456789") == "etcd" })
+	// Only the pieces up to the one after "etcd" count, since the rest can be a node's name.
 	return at >= 0 && !slices.ContainsFunc(pieces[:min(at+2, len(pieces))], func(piece string) bool {
 		return slices.Contains(others, piece)
 	})
@@ -163,7 +165,7 @@ func (box *container) foreign(exact bool, h *Host) bool {
 		return true
 	}
 	_, isAlias := script.Name(box.name).Member()
-	isID := strings.Trim(box.name, "0123456789abcdef") == "" && (exact || len(box.name) >= 12)
+	isID := strings.Trim(box.name, "0123456789abcdef") == "" && (exact || len(box.name) >= dockerShortID)
 	return !isAlias && !isID && !slices.Contains(h.Names, box.name) && !slices.Contains(h.HostNames, box.name)
 }
 
@@ -194,8 +196,9 @@ func memberOf(name string, h *Host) (member int, exact bool) {
 			return i + 1, true
 		}
 	}
+	const minIDPrefix = 3
 	for n := 1; n <= len(h.Running); n++ {
-		if len(name) >= 3 && strings.HasPrefix(containerID(n), name) {
+		if len(name) >= minIDPrefix && strings.HasPrefix(containerID(n), name) {
 			return n, true
 		}
 	}
@@ -212,6 +215,7 @@ func memberOf(name string, h *Host) (member int, exact bool) {
 	if err == nil && n == 0 { // master-0, master-1 and master-2 are three members
 		n = len(h.Running)
 	}
+	// A number after a dot is the end of an address or a version, not the number of a member.
 	if err != nil || n < 1 || n > len(h.Running) || strings.HasSuffix(stem, ".") {
 		n = h.Member
 	}

@@ -9,6 +9,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 )
 
+const kibibyte, mebibyte = 1 << 10, 1 << 20
+
 // usage is a command line of du.
 type usage struct {
 	depth    int   // of the deepest directory to print
@@ -20,7 +22,8 @@ type usage struct {
 }
 
 func (c *carrier) du(args []string, s streams) bool {
-	u, total := usage{depth: 1 << 10, unit: 1 << 10, out: s.out}, false
+	const defaultDepth = 1 << 10 // in effect, no limit
+	u, total := usage{depth: defaultDepth, unit: kibibyte, out: s.out}, false
 	var names []string
 	for _, a := range arguments(args, "-d --max-depth") {
 		depth, err := strconv.Atoi(a.value)
@@ -34,7 +37,7 @@ func (c *carrier) du(args []string, s streams) bool {
 		case a.is("-h --human-readable"):
 			u.unit = 0
 		case a.is("-m"):
-			u.unit = 1 << 20
+			u.unit = mebibyte
 		case a.is("-b --bytes"):
 			u.unit, u.apparent = 1, true
 		case a.is("-a --all"):
@@ -106,11 +109,11 @@ func (u *usage) print(size int64, name string) {
 
 // humanSize writes a size as du -h and ls -h do.
 func humanSize(size int64) string {
-	unit, suffixes := int64(1<<10), "KMGT"
-	for ; size > 1023*unit; suffixes = suffixes[1:] {
-		unit <<= 10
+	unit, suffixes := int64(kibibyte), "KMGT"
+	for ; size > (kibibyte-1)*unit; suffixes = suffixes[1:] { // Anything more would round up to 1024.
+		unit *= kibibyte
 	}
-	if tenths := (10*size + unit - 1) / unit; tenths < 100 {
+	if tenths := (10*size + unit - 1) / unit; tenths < 100 { // Sizes below 10 get a decimal.
 		return fmt.Sprintf("%d.%d%c", tenths/10, tenths%10, suffixes[0])
 	}
 	return fmt.Sprintf("%d%c", (size+unit-1)/unit, suffixes[0])

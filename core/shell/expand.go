@@ -123,6 +123,7 @@ func (c *carrier) chosen(w word) word {
 		if strings.HasPrefix(p.op, ":") {
 			set = set && value != ""
 		}
+		// ${name-word} takes the word if the variable is not set, and ${name+word} if it is.
 		switch other := strings.HasSuffix(p.op, "-") != set; {
 		case strings.HasSuffix(p.op, "?"):
 			if set {

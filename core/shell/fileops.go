@@ -64,6 +64,7 @@ func (f *fileCommand) verbose(text string) {
 
 func (c *carrier) fileProgram(program string, args []string, s streams) (ended bool) {
 	f := &fileCommand{carrier: c, streams: s, program: program}
+	// -t DIR names the target first.
 	if (program == "mv" || program == "cp") && len(args) > 2 && args[0] == "-t" {
 		args = slices.Concat(args[2:], []string{args[1] + "/"})
 	}

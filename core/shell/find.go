@@ -62,6 +62,7 @@ func parseSearch(args []string) (q fileSearch, ok bool) {
 		return q, false
 	}
 	q.root = args[0]
+	const minExecWords = 4 // -exec COMMAND {} +
 	var tests []fileTest
 	for args = args[1:]; len(args) > 0; {
 		switch {
@@ -69,7 +70,7 @@ func parseSearch(args []string) (q fileSearch, ok bool) {
 			q.alternatives = append(q.alternatives, tests)
 			tests = nil
 			args = args[1:]
-		case args[0] == "-exec" && len(args) > 3 && slices.Equal(args[len(args)-2:], []string{"{}", "+"}):
+		case args[0] == "-exec" && len(args) >= minExecWords && slices.Equal(args[len(args)-2:], []string{"{}", "+"}):
 			if q.alternatives != nil {
 				return q, false // The command would apply only to the last alternative.
 			}

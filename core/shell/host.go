@@ -121,7 +121,9 @@ func (c *carrier) testFile(flag, name string) (holds, ended bool) {
 	case flag == "-d":
 		return directory, ended
 	}
-	if ended && !file && !directory && c.context.Home == "" && strings.HasPrefix(c.absolute(name), "/etc/") {
+	// Without hosts=, the usual files in /etc do not exist, and a plain "no" would be misleading.
+	missing := ended && !file && !directory
+	if missing && c.context.Home == "" && strings.HasPrefix(c.absolute(name), "/etc/") {
 		c.refuse(&unsupported.Error{What: "the file " + name,
 			Instead: "Leave out the test: certificates and manifests are not needed here."})
 	}

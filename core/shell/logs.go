@@ -16,6 +16,11 @@ import (
 
 // journalctl, and the logs command of kubectl, docker and crictl.
 
+const (
+	allLines     = -1 // as a tail
+	selectorTail = 10 // the default tail when pods are chosen with a selector
+)
+
 // logFilter selects the end of a log.
 type logFilter struct {
 	tail   int      // negative: all lines
@@ -37,7 +42,7 @@ func (f *logFilter) setTail(value string) bool {
 	n, err := strconv.Atoi(value)
 	f.tail = n
 	if value == "all" {
-		f.tail = -1
+		f.tail = allLines
 	}
 	return err == nil || value == "all"
 }
@@ -58,7 +63,7 @@ func (c *carrier) noteFollow() {
 }
 
 func (c *carrier) journalctl(args []string, s streams) bool {
-	filter, unit, format, pattern, reverse := logFilter{tail: -1}, "", "short", "", false
+	filter, unit, format, pattern, reverse := logFilter{tail: allLines}, "", "short", "", false
 	for _, a := range arguments(args, "-u --unit -t --identifier -n --lines -S --since -o --output -g --grep") {
 		switch {
 		case a.is("-u --unit -t --identifier"):
@@ -133,7 +138,7 @@ type logsQuery struct {
 }
 
 func (c *carrier) containerLogs(runtime string, args []string, s streams) bool {
-	q := logsQuery{logFilter: logFilter{tail: -1}, container: container{runtime: runtime}}
+	q := logsQuery{logFilter: logFilter{tail: allLines}, container: container{runtime: runtime}}
 	tailGiven := false
 	for _, a := range arguments(args, "-n --namespace -c --container --tail --since -l --selector --kubeconfig") {
 		switch {
@@ -165,7 +170,7 @@ func (c *carrier) containerLogs(runtime string, args []string, s streams) bool {
 		return false
 	}
 	if q.selector != "" && !tailGiven {
-		q.tail = 10
+		q.tail = selectorTail
 	}
 	if c.hasMachines() {
 		return c.printPodLogs(&q, &h, s)
@@ -221,6 +226,7 @@ func (c *carrier) printLog(q *logsQuery, p probe.Process, h *Host, s streams) bo
 		return false
 	}
 	pod, start := p.Program+"-"+h.name(p.Member), a.Start
+	// If the container has exited, the newest log is already the previous one.
 	if q.previous && p.Running {
 		start--
 		if start == 0 {

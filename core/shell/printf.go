@@ -19,8 +19,10 @@ func (c *carrier) printf(args []string, s streams) {
 		return
 	}
 	format, rest := args[0], args[1:]
-	for first := true; first ||
-		(len(rest) > 0 && c.abandoned == 0 && strings.Contains(strings.ReplaceAll(format, "%%", ""), "%")); first = false {
+
+	// The format is repeated until the arguments run out, unless it takes none and so would never end.
+	takesArguments := strings.Contains(strings.ReplaceAll(format, "%%", ""), "%")
+	for first := true; first || len(rest) > 0 && c.abandoned == 0 && takesArguments; first = false {
 		for i := 0; i < len(format); i++ {
 			switch {
 			case format[i] == '\\':

@@ -15,6 +15,9 @@ import (
 
 const etcdImage = "registry.k8s.io/etcd"
 
+// dockerShortID is how many digits of an ID docker prints.
+const dockerShortID = 12
+
 // containerID returns the 64 hexadecimal digits that identify a member's container.
 func containerID(member int) string { return hexDigest(rng.Name("container"), uint64(member)) }
 
@@ -34,6 +37,7 @@ type psQuery struct {
 
 func parsePS(argv []string) (q psQuery, refusal *unsupported.Error) {
 	for args := argv[1:]; len(args) > 0; {
+		// In a group of flags such as -aqf, the f takes a value, so it is split off.
 		if letters, ok := strings.CutSuffix(args[0], "f"); ok && len(letters) > 1 && strings.Trim(letters, "aql") == "-" {
 			args = append([]string{letters, "-f"}, args[1:]...)
 		}
@@ -105,7 +109,9 @@ func (c *carrier) ps(argv []string, s streams) bool {
 	if !shown {
 		row = ""
 	}
-	table := tabwriter.NewWriter(s.out, 0, 0, 3, ' ', 0)
+
+	const columnGap = 3
+	table := tabwriter.NewWriter(s.out, 0, 0, columnGap, ' ', 0)
 	_, _ = table.Write([]byte(head + row + tail)) // a strings.Builder does not fail
 	_ = table.Flush()
 	c.status = 0
@@ -120,7 +126,7 @@ func dockerList(q psQuery, id, pod string, running bool) (head, row, tail string
 		status = "Exited (137)"
 	}
 	if !q.full {
-		id = id[:12]
+		id = id[:dockerShortID]
 	}
 	switch {
 	case q.quiet:
@@ -150,7 +156,7 @@ func crictlList(q psQuery, id, pod string, running bool) (head, row, tail string
 	case q.quiet:
 		return "", id + "\n", ""
 	case !q.full:
-		id = id[:13]
+		id = id[:shortID]
 	}
 	return "CONTAINER\tIMAGE\tSTATE\tNAME\tPOD\n", id + "\t" + etcdImage + "\t" + state + "\tetcd\t" + pod + "\n", ""
 }

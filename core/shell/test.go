@@ -51,6 +51,7 @@ func (c *carrier) test(argv []string, s streams) (ended bool) {
 		c.refuse(&unsupported.Error{What: "the test " + strings.Join(args, " "),
 			Instead: "Use one of -f -s -d -e -n -z = != -eq -ne -lt -le -gt -ge, and join tests with && or ||."})
 	}
+
 	c.status = 0
 	if holds == not {
 		c.status = 1

@@ -19,8 +19,9 @@ const Scope = "Use patterns, BEGIN, END, variables, arrays, arithmetic, if, for,
 
 // budget bounds a program's work. A step of the program costs stepCost, and a byte of text that it builds costs one.
 const (
-	budget   = 1 << 26
-	stepCost = 8
+	budget      = 1 << 26
+	stepCost    = 8
+	compileCost = 1 << 14 // of a regular expression
 )
 
 // machine is the state of a running program.
@@ -68,6 +69,7 @@ func Run(source string, assignments []string, in string) (out string, exit int, 
 	}
 	m.run(begin)
 	for line := range strings.Lines(in) {
+		// A program that has only BEGIN blocks does not read its input.
 		if m.jump == exiting || len(rules)+len(end) == 0 {
 			break
 		}
@@ -159,7 +161,7 @@ func (m *machine) find(source, s string, from int) []int {
 		var err error
 		plain := strings.NewReplacer(`\\`, `\\`, `\t`, "\t", `\n`, "\n", `\/`, "/").Replace(source)
 		p, err = posixre.Compile(plain, posixre.Options{Dialect: posixre.Extended})
-		if !m.spend(1<<14) || err != nil {
+		if !m.spend(compileCost) || err != nil {
 			m.fail(err)
 			return nil
 		}
@@ -187,7 +189,7 @@ func (m *machine) split(s, separator string) (fields []string) {
 			break
 		}
 		from = match[1]
-		if match[0] == match[1] {
+		if match[0] == match[1] { // An empty match separates nothing.
 			from++
 			continue
 		}

@@ -124,19 +124,23 @@ func (p *parser) formatter(args []expression) expression {
 
 // formatted applies one printf conversion.
 func (m *machine) formatted(flags string, verb byte, v value) (s string) {
+	const (
+		maxFlagBytes = 6                     // including the width and the precision
+		maxUnsigned  = math.MaxUint64 - 2047 // the largest float64 that fits in a uint64
+	)
 	switch {
-	case len(flags) > 6 || strings.Count(flags, ".") > 1:
+	case len(flags) > maxFlagBytes || strings.Count(flags, ".") > 1:
 		m.refuse("the printf format %" + flags + string(rune(verb)))
 	case verb == 's':
 		s = fmt.Sprintf("%"+flags+"s", v.String())
 	case verb == 'd' || verb == 'i':
-		if width, _, _ := strings.Cut(flags, "."); math.Abs(v.number) >= 1<<62 { // a member's ID
+		if width, _, _ := strings.Cut(flags, "."); math.Abs(v.number) >= maxInteger { // a member's ID
 			s = fmt.Sprintf("%"+width+".0f", v.number)
 		} else {
 			s = fmt.Sprintf("%"+flags+"d", v.integer())
 		}
 	case verb == 'x' || verb == 'X' || verb == 'o':
-		s = fmt.Sprintf("%"+flags+string(rune(verb)), uint64(max(min(v.number, math.MaxUint64-2047), 0)))
+		s = fmt.Sprintf("%"+flags+string(rune(verb)), uint64(max(min(v.number, maxUnsigned), 0)))
 	case verb == 'f' || verb == 'e' || verb == 'g':
 		if !strings.Contains(flags, ".") {
 			flags += ".6"

@@ -16,7 +16,11 @@ type parser struct {
 	printing bool // a > would redirect the output
 }
 
-const maxDepth = 64
+const (
+	maxDepth  = 64
+	maxQuoted = 24   // bytes of the source in a refusal
+	exitMask  = 0xff // An exit status has eight bits.
+)
 
 // refuse gives up at the current position. The text there may be valid awk or a mistake; either way it is not run.
 func (p *parser) refuse() {
@@ -25,7 +29,7 @@ func (p *parser) refuse() {
 	if near == "" {
 		p.m.refuse("an awk program that ends like this")
 	} else {
-		p.m.refuse("awk syntax such as " + strconv.Quote(strings.ToValidUTF8(near[:min(len(near), 24)], "")))
+		p.m.refuse("awk syntax such as " + strconv.Quote(strings.ToValidUTF8(near[:min(len(near), maxQuoted)], "")))
 	}
 	p.rest = ""
 }
@@ -174,7 +178,7 @@ func (p *parser) simple() statement {
 		if !p.atEnd() {
 			code = p.expression()
 		}
-		return func() { p.m.exit, p.m.jump = code().integer()&0xff, exiting }
+		return func() { p.m.exit, p.m.jump = code().integer()&exitMask, exiting }
 	}
 	e := p.expression()
 	return func() { e() }

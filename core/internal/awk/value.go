@@ -24,6 +24,11 @@ const (
 	onlyText
 )
 
+const (
+	maxInteger = 1 << 62 // the magnitude at which integer clamps a value
+	maxPlain   = 1e30    // from here on, even a whole number is printed with an exponent
+)
+
 func number(n float64) value { return value{kind: onlyNumber, number: n} }
 
 func text(s string) value {
@@ -73,7 +78,7 @@ func numberLength(s string) int {
 	end := digits(0)
 	if end < len(s) && s[end] == '.' {
 		end = digits(end + 1)
-		if end == 1 {
+		if end == 1 { // A point by itself is not a number.
 			return 0
 		}
 	}
@@ -93,9 +98,9 @@ func (v value) String() string {
 	switch {
 	case v.kind != onlyNumber:
 		return v.text
-	case v.number == 0:
+	case v.number == 0: // This keeps a negative zero from printing its sign.
 		return "0"
-	case v.number == math.Trunc(v.number) && math.Abs(v.number) < 1e30:
+	case v.number == math.Trunc(v.number) && math.Abs(v.number) < maxPlain:
 		return strconv.FormatFloat(v.number, 'f', 0, 64)
 	}
 	return fmt.Sprintf("%.6g", v.number)
@@ -106,7 +111,7 @@ func (v value) integer() int {
 	if math.IsNaN(v.number) {
 		return 0
 	}
-	return int(max(min(v.number, 1<<62), -1<<62))
+	return int(max(min(v.number, maxInteger), -maxInteger))
 }
 
 func (v value) isTrue() bool {

@@ -10,8 +10,13 @@ import (
 
 const (
 	maxSteps = 1 << 23 // instructions of gojq's virtual machine
-	maxUnits = 1 << 24 // of values built, in all; a unit is one element or 16 bytes of text
+	maxUnits = 1 << 24 // of values built, in all; a unit is one element or unitBytes of text
 	maxDepth = 500     // of nested arrays and objects
+
+	unitBytes        = 16
+	printedUnitBytes = 2            // Output costs more than text that is only built.
+	overBudget       = maxUnits + 1 // a cost that always stops the program
+	maxBigWords      = 1 << 13      // A number of this many words is already over budget, and its square cannot overflow.
 )
 
 // budget stops a program after a fixed amount of work, so that it stops at the same point on every machine. It is a
@@ -62,26 +67,26 @@ func (b *budget) pay(units int) bool {
 func (b *budget) payFor(units any) {
 	switch n := units.(type) {
 	case int:
-		b.pay(min(max(n, 0), maxUnits+1))
+		b.pay(min(max(n, 0), overBudget))
 	case float64:
 		if !math.IsNaN(n) {
-			b.pay(int(min(max(n, 0), maxUnits+1)))
+			b.pay(int(min(max(n, 0), overBudget)))
 		}
 	default:
-		b.pay(maxUnits + 1)
+		b.pay(overBudget)
 	}
 }
 
 // weigh pays for a value as if none of its parts were shared, which is how large it is when printed.
 func (b *budget) weigh(value any, depth int) bool {
 	if depth > maxDepth {
-		return b.pay(maxUnits + 1)
+		return b.pay(overBudget)
 	}
 	switch v := value.(type) {
 	case string:
-		return b.pay(1 + len(v)/16)
+		return b.pay(1 + len(v)/unitBytes)
 	case *big.Int: // multiplying and printing these takes more than linear time
-		words := min(len(v.Bits()), 1<<13)
+		words := min(len(v.Bits()), maxBigWords)
 		return b.pay(1 + words*words)
 	case []any:
 		for _, element := range v {
@@ -91,7 +96,7 @@ func (b *budget) weigh(value any, depth int) bool {
 		}
 	case map[string]any:
 		for key, element := range v { //tidy:unordered only the total matters
-			if !b.pay(1+len(key)/16) || !b.weigh(element, depth+1) {
+			if !b.pay(1+len(key)/unitBytes) || !b.weigh(element, depth+1) {
 				return false
 			}
 		}

@@ -41,6 +41,11 @@ const (
 	exitError    = 5
 )
 
+const (
+	exitMask  = 0xff // An exit status has eight bits.
+	maxQuoted = 20   // bytes of the input in a parse error
+)
+
 // missing are functions of jq that gojq lacks, or whose last bits depend on the processor.
 const missing = " input_line_number $__loc__ $__prog_args get_search_list modulemeta debug stderr ascii " +
 	"sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh atanh cbrt exp exp2 exp10 expm1 pow10 log log2 log10 " +
@@ -81,7 +86,7 @@ func (c Command) Run(in string) (stdout, stderr string, exit int, refusal *unsup
 	}
 	if r.broken {
 		near := r.in.Text[min(r.in.Pos, len(in)):]
-		r.err.WriteString("jq: parse error: invalid JSON at " + strconv.Quote(near[:min(len(near), 20)]) + "\n")
+		r.err.WriteString("jq: parse error: invalid JSON at " + strconv.Quote(near[:min(len(near), maxQuoted)]) + "\n")
 		r.exit = exitError
 	}
 	return r.out.String(), r.err.String(), r.exit, nil
@@ -98,6 +103,7 @@ func (r *run) compile() (*gojq.Code, []any, error) {
 	}
 	w := rewriter{order: &r.order}
 	w.walk(reflect.ValueOf(program))
+	// Names that begin with an underscore are internal, and include the functions that enforce the budget.
 	for _, name := range w.called {
 		if (name[0] == '_' || strings.Contains(missing, " "+name+" ")) && !slices.Contains(w.defined, name) {
 			r.stop("the jq function "+name, "Most other built-in functions of jq 1.7 work.")
@@ -213,7 +219,7 @@ func (r *run) report(err error) bool {
 		} else if halt.Value() != nil {
 			r.err.WriteString(r.order.encode(halt.Value(), false).Compact() + "\n")
 		}
-		r.exit = halt.ExitCode() & 0xff
+		r.exit = halt.ExitCode() & exitMask
 		return false
 	}
 	text := strings.TrimPrefix(err.Error(), "error: ")
@@ -223,7 +229,10 @@ func (r *run) report(err error) bool {
 	line := strings.Count(r.in.Text[:min(r.in.Pos+1, len(r.in.Text))], "\n")
 	r.err.WriteString("jq: error (at <stdin>:" + strconv.Itoa(line) + "): " + text + "\n")
 	r.exit = exitError
-	return r.pay(1 + (len(text)+r.in.Pos/16)/16)
+
+	// Counting the lines has scanned the input so far, which is cheaper than building as much text.
+	const scanDiscount = 16
+	return r.pay(1 + (len(text)+r.in.Pos/scanDiscount)/unitBytes)
 }
 
 func (r *run) print(v any) {
@@ -237,7 +246,7 @@ func (r *run) print(v any) {
 	if !r.Join {
 		text += "\n"
 	}
-	if r.pay(len(text) / 2) {
+	if r.pay(len(text) / printedUnitBytes) {
 		r.out.WriteString(text)
 	}
 	r.exit = 0

@@ -112,6 +112,7 @@ func indexAsJqDoes(t *gojq.Term) {
 		head.SuffixList = t.SuffixList[:i]
 		*t = *pipe(&gojq.Query{Term: &head}, call(step)).Term
 		t.SuffixList = rest
+		// Go on with the remaining suffixes. An index, unlike .[], is still the first of them and must be skipped.
 		i = 0
 		if suffix.Iter {
 			i = -1
@@ -137,7 +138,7 @@ func payForResult(q *gojq.Query) {
 		inner = call("_times", q.Left, q.Right)
 	case q.Op == gojq.OpUpdateMul:
 		inner = pipe(pipe(call("_pay_for_paths", q.Left), payForRepeat(q.Left, q.Right)), inner)
-	case q.Op >= gojq.OpAssign && q.Op <= gojq.OpUpdateAlt:
+	case q.Op >= gojq.OpAssign && q.Op <= gojq.OpUpdateAlt: // the other assignments, such as = and +=
 		inner = pipe(call("_pay_for_paths", q.Left), inner)
 	default:
 		return

@@ -18,6 +18,8 @@ var ErrTooLarge = errors.New("the result is too large")
 const (
 	maxValues = 2_000_000
 	maxBytes  = 256 << 20
+
+	valueOverhead = 16 // the bytes that each value counts as, apart from its text
 )
 
 // Find returns the values that each action and each piece of text produces, with ranges unrolled. Unless allowMissing
@@ -64,7 +66,7 @@ func (f *finder) run(actions []path, current json.Value) error {
 // fits counts the size of results, and reports whether it is still within the limit.
 func (f *finder) fits(values []json.Value) bool {
 	for i := range values {
-		f.bytes += 16 + len(values[i].Text)
+		f.bytes += valueOverhead + len(values[i].Text)
 		if f.bytes > maxBytes || !f.fits(values[i].List) {
 			return false
 		}
@@ -175,16 +177,17 @@ func (s slice) of(v json.Value) (list []json.Value, err error) {
 		return nil, errors.New(gojson.TypeName(v) + " is not array or slice")
 	}
 	n := len(v.List)
+	const strideIndex = 2
 	bounds := [3]int{0, n, 1}
 	for i, given := range s.bounds {
 		if given != nil {
 			bounds[i] = *given
-			if i < 2 && *given < 0 {
+			if i != strideIndex && *given < 0 { // A negative start or end counts from the end of the array.
 				bounds[i] += n
 			}
 		}
 	}
-	start, end, stride := bounds[0], bounds[1], bounds[2]
+	start, end, stride := bounds[0], bounds[1], bounds[strideIndex]
 	if s.single {
 		end = start + 1
 	}
@@ -200,7 +203,7 @@ func (s slice) of(v json.Value) (list []json.Value, err error) {
 	case stride <= 0:
 		return nil, errors.New("step must be > 0")
 	}
-	for i := start; i < end; i += min(stride, n) {
+	for i := start; i < end; i += min(stride, n) { // A huge stride would overflow i.
 		list = append(list, v.List[i])
 	}
 	return list, nil

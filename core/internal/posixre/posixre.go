@@ -39,6 +39,8 @@ const (
 	Budget = 1 << 25
 	// shortLine is the length up to which a search is charged in advance, which lets regexp use its faster engines.
 	shortLine = 256
+	// costDivisor scales the square of a pattern's instruction count to the extra cost of a character.
+	costDivisor = 512
 )
 
 func errTooLarge() error {
@@ -81,7 +83,7 @@ func Compile(text string, o Options) (*Pattern, error) {
 	if err != nil || len(program.Inst) > maxInstructions {
 		return nil, errTooLarge()
 	}
-	p := &Pattern{cost: 1 + len(program.Inst)*len(program.Inst)/512, left: Budget}
+	p := &Pattern{cost: 1 + len(program.Inst)*len(program.Inst)/costDivisor, left: Budget}
 	p.first, err = regexp.Compile(flags + first)
 	if err == nil {
 		p.resumed, err = regexp.Compile(flags + resumed)
@@ -136,7 +138,7 @@ func (p *Pattern) Find(line string, from int) []int {
 			match[i] += start
 		}
 	}
-	return match[2:]
+	return match[2:] // Group 0 includes the context around the match.
 }
 
 // meter charges for each character that the engine reads, and ends the text when the budget is spent.

@@ -83,6 +83,7 @@ func (t *translator) atom(first bool, depth int) string {
 	r, size := utf8.DecodeRuneInString(t.rest)
 	t.rest = t.rest[size:]
 	switch {
+	// In the basic dialect, ^ and $ are anchors only at the start and the end of an alternative.
 	case r == '.', r == '^' && (t.dialect == Extended || first),
 		r == '$' && (t.dialect == Extended || t.rest == "" || t.next(")") || t.next("|")):
 		return string(r)
@@ -190,7 +191,7 @@ func (t *translator) bracket() string {
 		case t.rest == "":
 			t.fail(syntaxError("Unmatched [, [^, [:, [., or [="))
 			return ""
-		case t.rest[0] == ']' && !first:
+		case t.rest[0] == ']' && !first: // In the first position, ] is one of the characters.
 			t.rest = t.rest[1:]
 			return out.String() + "]"
 		case strings.HasPrefix(t.rest, "[:"):

@@ -38,6 +38,10 @@ const (
 	digits     = "0123456789"
 	nanoDigits = 9
 	maxDigits  = 1000 // bounds the work that one number can cause
+
+	milliDigits  = 3
+	suffixDigits = 3  // from one decimal suffix to the next
+	suffixBits   = 10 // from one binary suffix to the next
 )
 
 // Parse reads a quantity. Its errors are the API server's.
@@ -77,10 +81,10 @@ func Parse(text string) (Quantity, error) {
 // parseSuffix returns a suffix's notation and its factor as powers of ten and two.
 func parseSuffix(suffix string) (q Quantity, tens int, twos uint, err error) {
 	if i := slices.Index(decimalSuffixes[:], suffix); i >= 0 {
-		return Quantity{notation: decimal}, 3*i - nanoDigits, 0, nil
+		return Quantity{notation: decimal}, suffixDigits*i - nanoDigits, 0, nil
 	}
 	if i := slices.Index(binarySuffixes[:], suffix); i >= 0 {
-		return Quantity{notation: binary}, 0, 10 * uint(i), nil
+		return Quantity{notation: binary}, 0, suffixBits * uint(i), nil
 	}
 	exponent, err := strconv.ParseInt(suffix[1:], 10, 32)
 	if err != nil || suffix[0] != 'e' && suffix[0] != 'E' {
@@ -124,7 +128,7 @@ func factor(n, base *big.Int, limit int) (rest *big.Int, times int) {
 
 // RoundToMilli rounds up to a thousandth, the precision of resource requests and limits.
 func (q Quantity) RoundToMilli() Quantity {
-	milli := pow10(nanoDigits - 3)
+	milli := pow10(nanoDigits - milliDigits)
 	q.nanos = new(big.Int).Mul(divideUp(q.nanos, milli), milli)
 	return q
 }
@@ -146,15 +150,15 @@ func (q Quantity) String() string {
 	if q.nanos.Sign() == 0 {
 		return "0"
 	}
-	units, kibi := new(big.Int).Quo(q.nanos, pow10(nanoDigits)), big.NewInt(1024)
+	units, kibi := new(big.Int).Quo(q.nanos, pow10(nanoDigits)), big.NewInt(1<<suffixBits)
 	if q.notation == binary && q.Whole() && units.CmpAbs(kibi) >= 0 {
 		n, i := factor(units, kibi, len(binarySuffixes)-1)
 		return n.String() + binarySuffixes[i]
 	}
 	if q.notation != scientific {
-		n, i := factor(q.nanos, pow10(3), len(decimalSuffixes)-1)
+		n, i := factor(q.nanos, pow10(suffixDigits), len(decimalSuffixes)-1)
 		return n.String() + decimalSuffixes[i]
 	}
-	n, i := factor(q.nanos, pow10(3), maxDigits)
-	return strings.TrimSuffix(n.String()+"e"+strconv.Itoa(3*i-nanoDigits), "e0")
+	n, i := factor(q.nanos, pow10(suffixDigits), maxDigits)
+	return strings.TrimSuffix(n.String()+"e"+strconv.Itoa(suffixDigits*i-nanoDigits), "e0")
 }
