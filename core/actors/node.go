@@ -91,7 +91,7 @@ func (h *heartbeat) take(now sim.Time, o *rest.Outcome) {
 		h.node, h.report = o.Response.Object, now+reportInterval
 	default:
 		h.lease = o.Response.Object
-		if !read {
+		if !read { // A Lease that was only read still has to be renewed, which is due at once.
 			h.renew = now + renewInterval
 		}
 	}

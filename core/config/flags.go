@@ -44,7 +44,9 @@ func checkValue(s *script.Setting, p Pair) error {
 		limit = script.ClusterBytesMax
 	}
 	if p.Value == "" || len(p.Value) > limit || strings.ContainsFunc(p.Value, func(r rune) bool { return r < ' ' }) {
-		return invalid(p.Key, msg.New("one line of 1 to %d bytes", limit), strconv.Quote(p.Value[:min(len(p.Value), 40)]))
+		const maxQuoted = 40 // bytes
+		quoted := strconv.Quote(p.Value[:min(len(p.Value), maxQuoted)])
+		return invalid(p.Key, msg.New("one line of 1 to %d bytes", limit), quoted)
 	}
 	if s.Key == initialCluster || isSiteFlag(s.Key) {
 		return checkSiteFlag(s.Key, p)
@@ -85,7 +87,7 @@ func flagNumber(s *script.Setting, p Pair) (int64, error) {
 	case isTimer(s.Key) && (err != nil || n < 0):
 		return 0, p.wants("a number of milliseconds, without a unit")
 	case isTimer(s.Key):
-		return n, nil // setTimers gives etcd's errors
+		return n, nil // The function timers checks the range, with etcd's errors.
 	case err != nil:
 		return 0, p.wants("a number")
 	}
@@ -102,7 +104,7 @@ func parseDuration(text string) (sum sim.Time, ok bool) {
 		rest := strings.TrimLeft(unit, "hmsuµ")
 		part, err := sim.ParseTime(strings.ReplaceAll(text[:len(text)-len(rest)], "µ", "u"))
 		sum += part
-		if err != nil || sum < 0 {
+		if err != nil || sum < 0 { // A negative sum has overflowed.
 			return 0, false
 		}
 		text = rest
@@ -130,7 +132,8 @@ func (c Config) checkFlags() error {
 
 // FlagsOf returns the flags of a member, with those of its restarts on top.
 func (c Config) FlagsOf(h sim.Host, restarts script.EtcdFlags) (flags script.EtcdFlags) {
-	for _, level := range []int{0, h.Number()} {
+	const allMembers = 0
+	for _, level := range []int{allMembers, h.Number()} {
 		for key, value := range c.Flags.All() {
 			if member, name := script.SplitKey(key); member == level && name != initialCluster {
 				flags = flags.With(name, value)
@@ -181,6 +184,8 @@ func (c Config) MemberAt(h sim.Host, restarts script.EtcdFlags) (*etcd.Config, e
 	if err != nil {
 		return nil, err
 	}
+	// A preset may have several ticks between heartbeats. Two heartbeats must still fit in the election timeout, and
+	// with the flag, the tick itself is the heartbeat interval.
 	m.HeartbeatTicks = min(m.HeartbeatTicks, m.ElectionTicks/2)
 	if flags.Get("heartbeat-interval") != "" {
 		m.HeartbeatTicks = 0

@@ -38,6 +38,7 @@ func decodeEntry(e *raft.Entry, pool *filler.Pool) (id uint64, call api.Call, er
 	if err != nil {
 		return 0, nil, err
 	}
+	// A put has an Extra only if its value is a recipe.
 	if put, ok := call.(api.Put); ok && e.Extra > 0 {
 		put.Value = pool.Value(filler.Decode(put.Value))
 		return id, put, nil

@@ -44,6 +44,11 @@ type connection struct {
 	mismatchAt sim.Time // when another cluster is logged next
 }
 
+const (
+	maxClockDrift     = sim.Second // above which the prober logs a warning
+	minClusterVersion = "3.0.0"
+)
+
 // LogPeers logs what is due about the other machines. Call it a few times a second.
 func (m *Member) LogPeers(now sim.Time, views *[sim.MaxMembers + 1]PeerView, out *Output) {
 	p := m.process
@@ -85,13 +90,16 @@ func (t *turn) logStreams(c *connection, who *identity, reach Reach, timedOut bo
 	if reach == Connects {
 		c.troubled = 0
 	} else if c.troubled == 0 {
-		c.troubled = max(t.now, 1)
+		c.troubled = max(t.now, 1) // 0 would mean that it can be reached.
 	}
+
+	// A stream that hangs looks open until it times out.
+	broken := reach != Connects && (reach != Hangs || timedOut)
 	switch {
 	case reach == Connects && !c.open:
 		c.open = true
 		t.log(etcdlog.PeerActive).ID("peer-id", who.id)
-	case reach != Connects && (reach != Hangs || timedOut) && c.open:
+	case broken && c.open:
 		c.open = false
 		readError := "EOF"
 		failure := "failed to dial " + hex(who.id) + " on stream Message (" + dialError(who, ConnRefused) + ")"
@@ -142,7 +150,7 @@ func (t *turn) logProbe(x *peer, who *identity, view *PeerView) {
 			t.log(etcdlog.ProberUnhealthy).From(cmp.Or(x.troubled, t.now)).
 				Text("round-tripper-name", name).ID("remote-peer-id", who.id).
 				Span("rtt", x.smooth).Text("error", cmp.Or(view.TLSError, dialError(who, view.Reach)))
-		case x.healthy && view.Skew > sim.Second:
+		case x.healthy && view.Skew > maxClockDrift:
 			t.log(etcdlog.ClockDrift).Text("round-tripper-name", name).ID("remote-peer-id", who.id).
 				Span("clock-drift", view.Skew).Span("rtt", x.smooth)
 		}
@@ -164,7 +172,7 @@ func (t *turn) logVersion(c *connection, who *identity, view *PeerView) {
 	}
 	if due := c.versionAt; due == 0 || t.now >= due {
 		c.versionAt = t.now + wait
-		if due == 0 {
+		if due == 0 { // The first request has only just begun.
 			return
 		}
 		if reason == "" {
@@ -187,9 +195,10 @@ func (t *turn) logMismatch(c *connection, who *identity, view *PeerView, known b
 	own, cluster, release := t.etcdID(t.self.id), t.applier.cluster.id, t.self.cfg.traits().Release
 	if view.Caller != 0 {
 		t.log(etcdlog.ClusterMismatch).ID("local-member-id", own).ID("local-member-cluster-id", cluster).
-			Text("local-member-server-version", release).Text("local-member-server-minimum-cluster-version", "3.0.0").
+			Text("local-member-server-version", release).
+			Text("local-member-server-minimum-cluster-version", minClusterVersion).
 			ID("remote-peer-server-name", view.Caller).Text("remote-peer-server-version", release).
-			Text("remote-peer-server-minimum-cluster-version", "3.0.0").ID("remote-peer-cluster-id", view.Cluster)
+			Text("remote-peer-server-minimum-cluster-version", minClusterVersion).ID("remote-peer-cluster-id", view.Cluster)
 	}
 	if known {
 		t.log(etcdlog.IgnoredByPeer).ID("remote-peer-id", who.id).ID("remote-peer-cluster-id", view.Cluster).

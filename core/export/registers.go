@@ -97,6 +97,7 @@ func (r *registers) complete(call api.Call, body api.Body, revision int64, invok
 	r.fail(invoked) // until the reply shows otherwise
 	steps := r.taken(call, body, revision, invoked)
 	before := revision
+	// A call that writes has made a new revision, so what it read from the store belongs to the previous one.
 	if slices.ContainsFunc(steps, func(s step) bool { return !s.reads }) {
 		before--
 	}
@@ -150,8 +151,13 @@ func (r *registers) stepOf(call api.Call, invoked []step) (step, bool) {
 	for _, s := range invoked {
 		put, isPut := call.(api.Put)
 		del, isDelete := call.(api.DeleteRange)
-		if w := s.write; w != nil && w.revision == noEffect && hasSteps(call) &&
-			(isPut && !w.deletes && put.Key == s.key && put.Value == w.value || isDelete && w.deletes && del.Key == s.key) {
+		w := s.write
+		if w == nil || w.revision != noEffect { // It is a read, or a write that an earlier operation has taken.
+			continue
+		}
+		samePut := isPut && !w.deletes && put.Key == s.key && put.Value == w.value
+		sameDelete := isDelete && w.deletes && del.Key == s.key
+		if hasSteps(call) && (samePut || sameDelete) {
 			return s, true
 		}
 	}

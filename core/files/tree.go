@@ -221,8 +221,9 @@ func partOfMember(name string) *unsupported.Error {
 
 // Excess says what the tree has too much of, if anything.
 func (t *Tree) Excess() *unsupported.Error {
-	if len(t.Dirs) > dirsMost || len(t.Members) > membersMost || len(t.Backups) > BackupsMost ||
-		len(t.Texts) > textsMost || slices.ContainsFunc(t.paths(), func(p string) bool { return len(p) > pathMost }) {
+	tooMany := len(t.Dirs) > dirsMost || len(t.Members) > membersMost || len(t.Backups) > BackupsMost ||
+		len(t.Texts) > textsMost
+	if tooMany || slices.ContainsFunc(t.paths(), func(p string) bool { return len(p) > pathMost }) {
 		return &unsupported.Error{What: "keeping this many files and directories", Instead: "Remove some with rm -r."}
 	}
 	return t.excessText()

@@ -43,6 +43,7 @@ func (s *Server) definitionRead(now sim.Time, c *call, a *Answer, out *Output) {
 func (s *Server) define(now sim.Time, c *call, crd *kubeapi.Object, out *Output) {
 	r := *c.req
 	t := s.storages.of((&kubeapi.Definition{UID: crd.UID}).Type())
+	// The storage keeps the newest definition that any call has seen.
 	if t != nil && t.of().Custom.Revision >= crd.Version {
 		r.Custom = t.of().Custom
 	} else {
@@ -62,6 +63,7 @@ func (s *Server) define(now sim.Time, c *call, crd *kubeapi.Object, out *Output)
 // dropUndefined stops the storage of each custom resource whose definition has been deleted.
 func (s *Server) dropUndefined(now sim.Time, definitions *storage, out *Output) {
 	for _, t := range slices.Clone(s.storages[kubeapi.CustomResources:]) {
+		// A cache that is older than the definition may lack it only because it has not caught up.
 		if t == nil || definitions.cache.Version() < t.of().Custom.Revision {
 			continue
 		}

@@ -43,7 +43,7 @@ func (s *Server) transact(now sim.Time, c *call, next step, txn api.Txn, out *Ou
 		return
 	}
 	c.step, c.leased, c.afterLease = stepLease, &txn, next
-	if l.ask != 0 {
+	if l.ask != 0 { // The call waits for the grant that is already in progress.
 		return
 	}
 	ttl := int64(cmp.Or(s.EventTTL, DefaultEventTTL) / sim.Second)

@@ -60,6 +60,7 @@ func (s *Server) whenStarted(now sim.Time, c *call, out *Output) {
 		return
 	}
 	s.startStorage(now, of, out)
+	// The server's own calls cannot wait, because the start ends only when they have finished.
 	if s.storages.of(of).starting && !c.own() {
 		c.step, c.until = stepStarting, now+blockTimeout
 		return

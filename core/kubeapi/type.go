@@ -111,6 +111,7 @@ func DefinitionOf(crd *Object) *Definition {
 			continue
 		}
 		d.Served = append(d.Served, v.Get("name").Text)
+		// If the storage version is not served, the first version that is takes its place.
 		if d.Version == "" || v.Get("storage").Kind == json.IsTrue {
 			d.Version, d.HasStatus = v.Get("name").Text, v.Get("subresources").Has("status")
 			d.Columns = v.Get("additionalPrinterColumns")

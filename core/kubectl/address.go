@@ -72,9 +72,10 @@ func errNoSuchPath() error {
 
 // resourcePath reads a path below /api or /apis, given also as its segments.
 func resourcePath(path string, parts []string, types []kubeapi.Type) (r kubeapi.Request, err error) {
-	prefix := 2
+	const corePrefix, groupPrefix = 2, 3 // the segments of api/VERSION and of apis/GROUP/VERSION
+	prefix := corePrefix
 	if parts[0] == "apis" {
-		prefix = 3
+		prefix = groupPrefix
 	}
 	apiVersion := strings.Join(parts[1:min(prefix, len(parts))], "/")
 	if len(parts) <= prefix || parts[prefix] == "watch" {
@@ -84,6 +85,7 @@ func resourcePath(path string, parts []string, types []kubeapi.Type) (r kubeapi.
 		return r, notSimulated("the path "+path, useServedPaths)
 	}
 	parts = parts[prefix:]
+	// finalize and status are subresources of the namespace itself, not resources in it.
 	if parts[0] == "namespaces" && len(parts) > 2 && parts[2] != "finalize" && parts[2] != "status" {
 		r.Namespace, parts = parts[1], parts[2:]
 	}
@@ -104,8 +106,12 @@ func resourcePath(path string, parts []string, types []kubeapi.Type) (r kubeapi.
 	if err := checkSubresource(r.Resource, r.Sub); err != nil {
 		return r, err
 	}
-	if cluster := t.Names().Cluster; len(parts) > 3 || cluster && r.Namespace != "" ||
-		!cluster && r.Name != "" && r.Namespace == "" {
+
+	const maxParts = 3 // RESOURCE/NAME/SUBRESOURCE
+	cluster := t.Names().Cluster
+	strayNamespace := cluster && r.Namespace != ""
+	lacksNamespace := !cluster && r.Name != "" && r.Namespace == ""
+	if len(parts) > maxParts || strayNamespace || lacksNamespace {
 		return r, errNoSuchPath()
 	}
 	return r, nil

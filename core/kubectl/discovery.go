@@ -49,6 +49,7 @@ func (p *Process) mayNameCustomType() bool {
 	for i, arg := range p.line.Args {
 		kinds, _, isPair := strings.Cut(arg, "/")
 		for kind := range strings.SplitSeq(kinds, ",") {
+			// A type is named by the first argument, or by one of the form TYPE/NAME. The others name objects.
 			if _, builtIn := kubeapi.ResourceOf(kind); !builtIn && (i == 0 || isPair) {
 				return true
 			}
@@ -75,8 +76,9 @@ func (p *Process) customTypeNamed(arg string) (kubeapi.Type, bool) {
 	name, group, _ := strings.Cut(strings.ToLower(arg), ".")
 	return findType(p.customTypes, func(t kubeapi.Type) bool {
 		n := t.Names()
-		return (strings.HasPrefix(n.Group, group) || t.Serves(withVersionLast(group))) && (name == n.Plural ||
-			name == n.Singular || name == strings.ToLower(n.Kind) || slices.Contains(t.Custom.ShortNames, name))
+		inGroup := strings.HasPrefix(n.Group, group) || t.Serves(withVersionLast(group))
+		return inGroup && (name == n.Plural || name == n.Singular || name == strings.ToLower(n.Kind) ||
+			slices.Contains(t.Custom.ShortNames, name))
 	})
 }
 

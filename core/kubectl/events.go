@@ -48,7 +48,8 @@ func sortByLastSeen(list []json.Value) {
 func eventColumns(wide bool) (heads []string, row cells) {
 	heads = []string{"LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"}
 	if wide {
-		heads = append(heads[:4], "SUBOBJECT", "SOURCE", "MESSAGE", "FIRST SEEN", "COUNT", "NAME")
+		const beforeMessage = 4
+		heads = append(heads[:beforeMessage], "SUBOBJECT", "SOURCE", "MESSAGE", "FIRST SEEN", "COUNT", "NAME")
 	}
 	return heads, func(now sim.Time, o json.Value) []string {
 		e := summarize(o)
@@ -74,6 +75,7 @@ func (p *Process) fetchEvents(i item, then func(p *Process, events []json.Value)
 	uid := i.object.Get("metadata", "uid").Text
 	p.pages(r, nil, func(p *Process, f found, _ error) { // the real one ignores this error too
 		then(p, slices.DeleteFunc(objects(f.items), func(o json.Value) bool {
+			// An Event with another UID is about another object that had the same name.
 			return cmp.Or(o.Get("involvedObject", "uid").Text, uid) != uid
 		}))
 	})
@@ -157,6 +159,7 @@ func (p *Process) printEvents(list []json.Value) {
 			rows = append(rows, []string{o.Get("metadata", "namespace").Text, e.interval(p.now), e.kind, e.reason,
 				e.object.Get("kind").Text + "/" + e.object.Get("name").Text, e.message})
 		}
+		// Only a list of all namespaces has the first column.
 		for i := 0; i < len(rows) && !all; i++ {
 			rows[i] = rows[i][1:]
 		}

@@ -113,7 +113,7 @@ func (p *Process) serviceFor(i item) (json.Value, error) {
 			"and cannot be exposed")
 	}
 	ports := p.exposedPorts(containers)
-	if len(ports) == 0 && p.line.Text("cluster-ip") != "None" {
+	if len(ports) == 0 && p.line.Text("cluster-ip") != "None" { // A headless Service needs no port.
 		return spec, textError("couldn't find port via --port flag or introspection")
 	}
 	service := json.Filled(`{"apiVersion":"v1","kind":"Service","metadata":{"name":$},"spec":{"selector":#,"ports":#}}`,

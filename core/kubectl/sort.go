@@ -38,8 +38,9 @@ func (p *Process) sorted(objects []json.Value) ([]json.Value, error) {
 		if len(values) > 0 {
 			list[i].key, found = values[0], true
 		}
-		if key := list[i].key; len(objects) > 1 && key.Kind != json.IsNull && key.Kind != json.IsNumber &&
-			key.Kind != json.IsString {
+		key := list[i].key
+		sortable := key.Kind == json.IsNull || key.Kind == json.IsNumber || key.Kind == json.IsString
+		if len(objects) > 1 && !sortable { // A single object is never compared.
 			return nil, textError("Field " + source + " is an unsortable type: " + gojson.TypeName(key))
 		}
 	}

@@ -26,6 +26,7 @@ func (m *Monitor) LookAtServer(h sim.Host, s ServerSample) {
 	list := &m.servers[h.Number()-1]
 	list.Append(s)
 	if list.Len() >= samplesMost {
+		// Keep every other sample, including the newest.
 		var half chunk.List[ServerSample]
 		for k := (list.Len() + 1) % 2; k < list.Len(); k += 2 {
 			half.Append(list.At(k))
@@ -53,10 +54,14 @@ func (m *Monitor) ServerSeries(h sim.Host) []Series {
 	if h.Number() > len(m.servers) {
 		return list
 	}
-	samples, window := &m.servers[h.Number()-1], max(sim.Second, 4*m.every)
+
+	const windowIntervals = 4 // as for the members' rates
+	const noValue = -1
+	samples, window := &m.servers[h.Number()-1], max(sim.Second, windowIntervals*m.every)
 	from, restarted := 0, false
 	for k := 1; k < samples.Len(); k++ {
 		now, previous := samples.Ref(k), samples.Ref(k-1)
+		// A counter that has gone down shows a restart between two samples.
 		if !now.Up || !previous.Up || now.EtcdRequests < previous.EtcdRequests || now.Requests < previous.Requests {
 			from, restarted = k, true
 			continue
@@ -65,10 +70,10 @@ func (m *Monitor) ServerSeries(h sim.Host) []Series {
 			from++
 		}
 		before := samples.Ref(from)
-		rate := func(grown int64) int64 { return grown * 1000 * int64(sim.Second) / int64(now.At-before.At) }
+		rate := func(grown int64) int64 { return grown * perSecondScale * int64(sim.Second) / int64(now.At-before.At) }
 		mean := func(sum sim.Time, count int64) int64 {
 			if count == 0 {
-				return -1
+				return noValue
 			}
 			return int64(sum) / count
 		}

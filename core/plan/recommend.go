@@ -50,6 +50,15 @@ const (
 	week          = 7 * sim.Time(day)
 	listsAtOnce   = 3    // for example, one for each API server after a restart
 	fiveFromNodes = 1000 // the guide's large cluster
+
+	mebibyte     = 1 << 20
+	megabyte     = 1_000_000
+	minQuota     = 2 * gibibyte // etcd's default
+	quotaPerFile = 2            // how many times the largest file the quota should hold
+	diskSizeStep = 10 * gigabyte
+	memoryPerCPU = 4 * gibibyte // at least
+	usualMembers = 3
+	largeMembers = 5
 )
 
 // Recommend returns the cluster for a plan's workload. It needs no simulation.
@@ -60,14 +69,15 @@ func Recommend(workload Plan) Recommendation {
 		p.Compaction = min(p.Retention, sim.Hour) // etcd's periodic compactor runs at least hourly
 	}
 	top, file := p.peak()
-	p.Quota = doubledTo(2*gibibyte, 2*file)
+	p.Quota = doubledTo(minQuota, quotaPerFile*file)
 	if p.Quota > quotaAdvised { // give up some headroom rather than exceed what etcd advises
 		p.Quota = min(doubledTo(quotaAdvised, withHeadroom(file)), Fields[fieldIndex("quota")].Most)
 	}
 	p.chooseMachines(top, file)
 	r := Recommendation{Plan: p}
 	// The file, its copy during a defragmentation, a snapshot from the leader, and the WAL.
-	r.DiskBytes = roundedUp(3*p.Quota+p.walBytes(), 10*gigabyte)
+	const fileCopies = 3
+	r.DiskBytes = roundedUp(fileCopies*p.Quota+p.walBytes(), diskSizeStep)
 	r.Choices, r.Commands, r.Warnings = r.choices(top, file), p.commands(top), p.warnings(file)
 	return r
 }
@@ -93,17 +103,17 @@ func (p *Plan) chooseMachines(top contents, file int64) {
 		}
 	}
 	ssd := Default()
-	p.Machines = Machines{Members: 3, Processors: t.cpus, Fsync50: ssd.Fsync50, Fsync99: ssd.Fsync99, IOPS: t.iops,
-		Network: p.Network}
+	p.Machines = Machines{Members: usualMembers, Processors: t.cpus, Fsync50: ssd.Fsync50, Fsync99: ssd.Fsync99,
+		IOPS: t.iops, Network: p.Network}
 	if p.Nodes >= fiveFromNodes {
-		p.Members = 5
+		p.Members = largeMembers
 	}
 	for p.leaderCPU() >= Tight && p.Processors < Fields[fieldIndex("cpu")].Most {
 		p.Processors *= 2
 	}
 	_, mean := p.Writes()
 	const copies, step = 4, 25 // each write goes to the WAL and the database, and the disk should be half idle
-	p.DiskRate = min(max(t.diskRate, roundedUp(copies*p.rate()*mean/1_000_000, step)),
+	p.DiskRate = min(max(t.diskRate, roundedUp(copies*p.rate()*mean/megabyte, step)),
 		Fields[fieldIndex("disk-rate")].Most)
 	for withHeadroom(p.defragPause(top)) > int64(timeout) && p.DiskRate < tiers[len(tiers)-1].diskRate {
 		p.DiskRate += step
@@ -113,7 +123,7 @@ func (p *Plan) chooseMachines(top contents, file int64) {
 		p.Defrag = 0
 	}
 	needed := p.memory(top, file, true) + listsAtOnce*p.listMemory()
-	p.Memory = min(doubledTo(t.cpus*4*gibibyte, withHeadroom(needed)), Fields[fieldIndex("memory")].Most)
+	p.Memory = min(doubledTo(t.cpus*memoryPerCPU, withHeadroom(needed)), Fields[fieldIndex("memory")].Most)
 }
 
 // binarySize writes a quota or an amount of memory in the unit in which it is usually set, if it is a whole number.
@@ -121,7 +131,7 @@ func binarySize(n int64) msg.Number {
 	switch {
 	case n%gibibyte == 0:
 		return msg.Number(text.Decimal(n/gibibyte) + " GiB")
-	case n%(1<<20) == 0:
+	case n%mebibyte == 0:
 		return msg.Number(text.Decimal(n>>20) + " MiB")
 	}
 	return byteSize(n)
@@ -130,7 +140,7 @@ func binarySize(n int64) msg.Number {
 func (r *Recommendation) choices(top contents, file int64) []Choice {
 	p := &r.Plan
 	members := msg.New("Keeps working when one member fails.")
-	if p.Members > 3 {
+	if p.Members > usualMembers {
 		members = msg.New("Keeps working when one member fails while another is down for maintenance.")
 	}
 	pause := timeSpan(sim.Time(p.defragPause(top)))
@@ -160,11 +170,13 @@ func (r *Recommendation) choices(top contents, file int64) []Choice {
 
 func (p *Plan) commands(top contents) []Command {
 	etcd := []string{"--quota-backend-bytes=" + text.Decimal(p.Quota)}
-	if p.Nodes == 0 {
+	if p.Nodes == 0 { // Without Kubernetes, there is no API server to compact.
 		etcd = append(etcd, "--auto-compaction-mode=periodic", "--auto-compaction-retention="+config.Duration(p.Retention))
 	}
-	if tick := int64((p.times().Tick + sim.Millisecond - 1) / sim.Millisecond); tick > 100 { // the default, in ms
-		etcd = append(etcd, "--heartbeat-interval="+text.Decimal(tick), "--election-timeout="+text.Decimal(10*tick))
+	const defaultTick, electionTicks = 100, 10 // The tick is the heartbeat interval, in ms.
+	if tick := int64((p.times().Tick + sim.Millisecond - 1) / sim.Millisecond); tick > defaultTick {
+		etcd = append(etcd, "--heartbeat-interval="+text.Decimal(tick),
+			"--election-timeout="+text.Decimal(electionTicks*tick))
 	}
 	list := []Command{{msg.Mark("etcd flags"), strings.Join(etcd, " ")}}
 	if p.Nodes > 0 {
@@ -172,7 +184,8 @@ func (p *Plan) commands(top contents) []Command {
 			"--etcd-compaction-interval=" + config.Duration(p.Compaction) + " --event-ttl=" + config.Duration(p.Events)})
 	}
 	// etcdctl gives up after 5 s by default, and real pauses have been up to four times as long as calculated.
-	patience := sim.Time(roundedUp(4*p.defragPause(top), int64(sim.Minute)))
+	const pauseMargin = 4
+	patience := sim.Time(roundedUp(pauseMargin*p.defragPause(top), int64(sim.Minute)))
 	defrag := "etcdctl defrag --command-timeout=" + config.Duration(patience)
 	return append(list, Command{msg.Mark("On each member in turn"), defrag})
 }
@@ -202,7 +215,7 @@ func (r *Recommendation) csv() []Row {
 		{ID: "recommended_memory", What: "Recommended memory per member", Value: p.Memory, Unit: Bytes},
 		{ID: "recommended_disk_size", What: "Recommended disk size", Value: r.DiskBytes, Unit: Bytes},
 		{ID: "recommended_disk_iops", What: "Recommended disk IOPS", Value: p.IOPS, Unit: PerSecond},
-		{ID: "recommended_disk_throughput", What: "Recommended disk throughput", Value: p.DiskRate * 1_000_000,
+		{ID: "recommended_disk_throughput", What: "Recommended disk throughput", Value: p.DiskRate * megabyte,
 			Unit: BytesPerSecond},
 		{ID: "recommended_quota", What: "Recommended quota", Value: p.Quota, Unit: Bytes},
 		{ID: "recommended_compaction_interval", What: "Recommended compaction interval", Value: int64(p.Compaction),

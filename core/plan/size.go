@@ -16,7 +16,8 @@ const (
 	pageBytes   = 4096
 	pageHeader  = 16
 	pageFill    = pageBytes * 9 / 10 // where bbolt splits a page of etcd's keys
-	rowOverhead = 90                 // the key, its revisions, and bbolt's header
+	minPageRows = 2
+	rowOverhead = 90 // the key, its revisions, and bbolt's header
 	emptyFile   = 5 * pageBytes
 
 	survivorBytes = 2300 // the most that a small row takes in a page that compaction has thinned out
@@ -31,14 +32,15 @@ const (
 // whole pages if it has to.
 func packed(value int64) int64 {
 	row := value + rowOverhead
-	rows := max(pageFill/row, 2)
+	rows := max(pageFill/row, minPageRows)
 	return (rows*row + pageHeader + pageBytes - 1) / pageBytes * pageBytes / rows
 }
 
 // amongSmall returns the space that a pod's revision takes between Events and Leases, which leave its pages part empty.
 func amongSmall(value int64) int64 {
+	const largeRowWaste = 6000 // bytes, to which an eighth of the row is added
 	row := value + rowOverhead
-	return row + min(row*2/5, 6000+row/8)
+	return row + min(row*2/5, largeRowWaste+row/8)
 }
 
 // contents is what the database holds at some time.
@@ -111,7 +113,8 @@ func (p *Plan) growsForever() bool {
 // horizon returns when the database has stopped growing, or, if it never does, when it reaches the quota.
 func (p *Plan) horizon() sim.Time {
 	if !p.growsForever() {
-		span := p.Retention + 3*p.Compaction + thinnedWithin
+		const settlingCompactions = 3
+		span := p.Retention + settlingCompactions*p.Compaction + thinnedWithin
 		if p.Changes > 0 {
 			span += p.Events
 		}

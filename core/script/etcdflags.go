@@ -118,13 +118,14 @@ func (r *reader) restart(v *Verb) Command {
 		case !glued:
 			value = r.text(msg.Mark("the value of the flag"))
 		}
-		if _, err := strconv.ParseBool(value); value == "" || strings.Contains(value, "\n") ||
-			s.Kind == Switch && err != nil {
+		_, err := strconv.ParseBool(value)
+		badSwitch := s.Kind == Switch && err != nil
+		if value == "" || strings.Contains(value, "\n") || badSwitch { // EtcdFlags has one flag per line.
 			r.fail(w.col, "%q is not a valid value for %s.", value, name)
 		}
 		flags = flags.With(s.Key, value)
 		if experimental == "" && strings.HasPrefix(name, "--experimental-") {
-			experimental = name[2:]
+			experimental = name[len("--"):]
 		}
 	}
 	r.words = rest

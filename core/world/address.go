@@ -22,6 +22,7 @@ type address struct{ host, port string }
 const (
 	clientPort = "2379"
 	peerPort   = "2380"
+	legacyPort = "4001" // the client port of early releases
 	loopback   = "localhost"
 )
 
@@ -62,8 +63,8 @@ func (r *resolver) resolve(texts []string) []sim.Host {
 	}
 	for i, a := range list {
 		if !known[i] {
-			hosts[i], known[i] = r.known(a, list)
-			if !known[i] { // it may be listed twice
+			hosts[i], known[i] = r.known(a, list) // If it is listed twice, it may have been adopted by now.
+			if !known[i] {
 				hosts[i] = r.adopt(a, list, hosts)
 			}
 		}
@@ -134,8 +135,8 @@ func (r *resolver) adopt(a address, list []address, taken []sim.Host) sim.Host {
 	patterned := slices.ContainsFunc(list, func(b address) bool {
 		return b != a && (b.host == a.host || b.port == a.port)
 	})
-	if a.port == peerPort || !strings.Contains(a.port, "379") && a.port != "4001" && !patterned ||
-		strings.HasSuffix(a.host, ".invalid") {
+	likeClientPort := strings.Contains(a.port, "379") || a.port == legacyPort
+	if a.port == peerPort || !likeClientPort && !patterned || strings.HasSuffix(a.host, ".invalid") {
 		return 0
 	}
 	var candidates []sim.Host

@@ -95,11 +95,13 @@ func (w *cluster) peerView(now sim.Time, from, to sim.Host) (v etcd.PeerView) {
 	m, other := w.member(from), w.member(to)
 	skew := w.machine(from).clockOffset(now) - w.machine(to).clockOffset(now)
 	v.Skew = max(skew, -skew)
+
+	connected := w.machine(from).links[to.Number()] >= 0
 	switch {
 	case other.Paused() || w.net.Cut(from, to) || w.net.Cut(to, from):
 		v.Reach = etcd.Hangs
-		v.TimedOut = other.Up() && w.machine(from).links[to.Number()] < 0
-	case w.machine(from).links[to.Number()] >= 0:
+		v.TimedOut = other.Up() && !connected
+	case connected:
 		v.TLSError = w.probeError(from, to)
 	case w.rejection(from, to) != nil:
 		v.Reach = etcd.TLSFails

@@ -87,6 +87,7 @@ func (w *cluster) changeFiles(q *probe.Question, at place) (refusal *unsupported
 	switch disk := w.member(h).Disk(); {
 	case q.Topic == probe.Make:
 		t.Make(to)
+	// A full disk refuses only the changes that need space.
 	case disk.Stalled || disk.Full && (q.Topic == probe.Copy || q.Topic == probe.Receive || q.Text != ""):
 		return &unsupported.Error{What: "changing files on the faulty disk of " + h.String(),
 			Instead: "First run: disk " + h.String() + " ok"}

@@ -115,6 +115,7 @@ func (w *commandWriter) finding(f *diagnose.Finding, confirmed bool) {
 		w.section("Usual fix", f.Advice.Fix)
 		w.section("Risks", f.Advice.Risks)
 	}
+	// A recipe can do harm, so one that may not be needed waits until the reader asks for it with --cause.
 	if (f.Advice.Withheld || isOver) && !confirmed {
 		w.ifConfirmed(f)
 	} else if f.Advice.Recipe != nil {

@@ -38,6 +38,7 @@ func inspectSnapshot(args []string, s Streams) int {
 	} else if err != nil {
 		return usage
 	}
+
 	damaged := false
 	err = in.validate(files)
 	if err == nil {
@@ -158,16 +159,19 @@ func (in *inspection) read(file io.ReaderAt, size int64, o snapshot.Options) (*s
 }
 
 func (in *inspection) print(name string, db *snapshot.DB) error {
-	if (in.key != "" || in.find != "") && db.Damage != nil {
+	// The full report mentions these things itself, but the output about keys does not.
+	showsKeys := in.key != "" || in.find != ""
+	if showsKeys && db.Damage != nil {
 		reportWriter{in.Err}.paragraph("Warning: ", db.Damage[0].String()+" "+advice.Coverage(db).String())
 	}
-	if (in.key != "" || in.find != "") && db.HasAlarm("CORRUPT") {
+	if showsKeys && db.HasAlarm("CORRUPT") {
 		reportWriter{in.Err}.paragraph("Warning: ", "The CORRUPT alarm was on, so this file may have the wrong data. "+
 			"Compare it with the other members before you rely on it.")
 	}
-	if (in.key != "" || in.find != "") && db.Archive != nil && db.Archive.Others > 0 {
+	if showsKeys && db.Archive != nil && db.Archive.Others > 0 {
 		reportWriter{in.Err}.paragraph("", advice.Origin(db).String())
 	}
+
 	switch w := (reportWriter{in.Out}); {
 	case in.key != "":
 		return in.printKey(db)

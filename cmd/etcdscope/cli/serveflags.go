@@ -122,7 +122,9 @@ func databaseFile(data string) (string, error) {
 		data = filepath.Join(dir, "etcdscope")
 	}
 	info, err := os.Stat(data)
-	if isFile := err == nil && !info.IsDir() || err != nil && filepath.Ext(data) == ".db"; !isFile {
+	// If the path does not exist yet, only its extension can tell a file from a directory.
+	isFile := err == nil && !info.IsDir() || err != nil && filepath.Ext(data) == ".db"
+	if !isFile {
 		data = filepath.Join(data, "etcdscope.db")
 	}
 	return filepath.Abs(data)
