@@ -222,7 +222,7 @@ func (d *distribution) observe(line string) {
 		return
 	}
 	for _, candidate := range runbook.Distributions {
-		if candidate == d.found {
+		if candidate == d.found { // Only a distribution that is listed earlier can replace the one that was found.
 			return
 		}
 		if candidate.Wrote(line) {

@@ -73,7 +73,7 @@ func (c *configuration) arguments(e *input.Entry) {
 func rejectedFlags(a *Analysis, e *Evidence) {
 	var timers Evidence
 	badTimers(a, &timers)
-	if timers.Lines == nil {
+	if timers.Lines == nil { // Bad timers have a rule of their own.
 		e.quote(a.config.refused)
 		e.Detail = a.config.refusal
 	}
@@ -88,14 +88,23 @@ func (c *configuration) startup(e *input.Entry) {
 	}
 }
 
+// etcd's defaults and limits for its timers. The times are in ms.
+const (
+	defaultHeartbeatMs    = 100
+	defaultElectionMs     = 1000
+	maxElectionMs         = 50_000
+	minElectionHeartbeats = 5
+)
+
 // timers returns the heartbeat interval and the election timeout in ms.
 func timers(flags map[string]string) (heartbeat, election int64) {
-	return cmp.Or(input.NumberAfter(flags["heartbeat-interval"], ""), 100),
-		cmp.Or(input.NumberAfter(flags["election-timeout"], ""), 1000)
+	return cmp.Or(input.NumberAfter(flags["heartbeat-interval"], ""), defaultHeartbeatMs),
+		cmp.Or(input.NumberAfter(flags["election-timeout"], ""), defaultElectionMs)
 }
 
 func badTimers(a *Analysis, e *Evidence) {
-	if heartbeat, election := timers(a.config.flags); election < 5*heartbeat || election > 50_000 {
+	heartbeat, election := timers(a.config.flags)
+	if election < minElectionHeartbeats*heartbeat || election > maxElectionMs {
 		e.quote(a.config.line)
 		e.Detail = msg.Raw("--heartbeat-interval=" + text.Decimal(heartbeat) +
 			" --election-timeout=" + text.Decimal(election))
@@ -139,7 +148,7 @@ func (a *Analysis) cluster() Cluster {
 	}
 	if _, endpoints := a.silent(); len(a.in.Members) > 0 {
 		c.Size = len(c.Peers)
-	} else if c.Size == 0 && max(endpoints, a.roster.size()) >= 3 { // Fewer are probably only a part of the cluster.
+	} else if c.Size == 0 && max(endpoints, a.roster.size()) >= usualSize { // Fewer are probably only a part of it.
 		c.Size = max(endpoints, a.roster.size())
 	}
 	return c

@@ -22,6 +22,9 @@ type Remark struct {
 // remarksMax limits the remarks on unknown messages. Known ones are limited by the number of meanings.
 const remarksMax = 20
 
+// maxAllRemarks limits remarks of every kind, including fatal errors, which remarksMax lets through.
+const maxAllRemarks = 10 * remarksMax
+
 // grpcNoise is the meaning of the warnings of etcd's gRPC library, which are not in etcd's source.
 var grpcNoise = messages.Meaning{ID: "grpc", Harmless: true,
 	Says: msg.Mark("The gRPC library reports a connection that closed or could not be opened. This is normal " +
@@ -79,14 +82,15 @@ func (a *Analysis) remark(e *input.Entry, meaning *messages.Meaning) {
 		a.unruled++
 	}
 	i := slices.IndexFunc(a.remarks, func(r Remark) bool { return r.Meaning == meaning && r.message == kind.message })
-	if i < 0 && meaning == nil && !kind.Fatal && len(a.remarks) >= remarksMax || i < 0 && len(a.remarks) >= 10*remarksMax {
+	full := meaning == nil && !kind.Fatal && len(a.remarks) >= remarksMax || len(a.remarks) >= maxAllRemarks
+	if i < 0 && full {
 		return
 	} else if i < 0 {
 		i, a.remarks = len(a.remarks), append(a.remarks, kind)
 	}
 	r := &a.remarks[i]
 	r.Count++
-	if r.Count == 1 || kind.Fatal && !r.Fatal {
+	if r.Count == 1 || kind.Fatal && !r.Fatal { // The first fatal line takes the place of a mere warning.
 		r.Line, r.Fatal = e.Line.Quote(), kind.Fatal
 	}
 }
@@ -126,6 +130,7 @@ func (r *Remark) weight() int {
 
 // suggestions removes the remarks whose meaning points to a cause, and returns them as evidence.
 func (a *Analysis) suggestions() (list []Evidence) {
+	const fatalPoints = strong + 2
 	a.remarks = slices.DeleteFunc(a.remarks, func(r Remark) bool {
 		if r.Meaning == nil || r.Meaning.Suggests == nil {
 			return false
@@ -139,7 +144,7 @@ func (a *Analysis) suggestions() (list []Evidence) {
 			if slices.Contains(r.Meaning.Suggests, Causes[id].ID) {
 				rule.Points[id] = enough
 				if r.Fatal {
-					rule.Points[id] = strong + 2
+					rule.Points[id] = fatalPoints
 				}
 			}
 		}

@@ -18,6 +18,23 @@ const (
 	largeBytes = 1 << 20
 )
 
+// longStall is how long a single request or sync has to take to count by itself.
+const longStall = 2 * second
+
+// A quantile from a PromQL query is slow above these durations.
+const (
+	slowFsyncQuantile     = 25 * millisecond
+	marginalFsyncQuantile = 10 * millisecond
+	slowCommitQuantile    = 60 * millisecond
+)
+
+// Round trips between peers are slow or marginal above these durations, and fast if none is above the last.
+const (
+	slowTrip     = 100 * millisecond
+	marginalTrip = 50 * millisecond
+	maxFastTrip  = 25 * millisecond
+)
+
 func isRead(e *input.Entry) bool { return strings.HasPrefix(e.Field("prefix"), "read-only") }
 
 // hasDetail reports whether enough is left of a line about a slow request to tell a read from a write.
@@ -71,7 +88,7 @@ func isWaitingForApply(e *input.Entry) bool {
 
 func isUnanswered(e *input.Entry) bool { return hasDetail(e) && !isAnswered(e) }
 
-func tookSeconds(e *input.Entry) bool { return e.Duration("took") >= 2*second }
+func tookSeconds(e *input.Entry) bool { return e.Duration("took") >= longStall }
 
 func lacksDetail(e *input.Entry) bool { return !hasDetail(e) && e.Message != input.Trace }
 
@@ -116,8 +133,11 @@ func steadyDelay(a *Analysis, e *Evidence) {
 	if !a.hit("slow-small-requests").repeated {
 		return
 	}
-	for i, half := 0, len(samples)*3/5; i+half < len(samples); i++ {
-		if low, high := samples[i], samples[i+half]; high-low <= low/10+10*millisecond {
+
+	// Look for three fifths of the samples that are within a tenth of each other, plus some jitter.
+	const jitter = 10 * millisecond
+	for i, most := 0, len(samples)*3/5; i+most < len(samples); i++ {
+		if low, high := samples[i], samples[i+most]; high-low <= low/10+jitter {
 			e.quote(a.latency.lines[0])
 			e.Detail = msg.New("most took %s to %s", timeSpan(low), timeSpan(high))
 			return
@@ -127,18 +147,21 @@ func steadyDelay(a *Analysis, e *Evidence) {
 
 // onlyRaftIsSlow finds slow requests on members that never complain about their own disk.
 func onlyRaftIsSlow(a *Analysis, e *Evidence) {
+	const minSlowPerLocal = 10 // slow requests for each sign of a slow member
 	slow := a.hit("slow-small-requests")
 	local := a.hit("slow-writes").count + a.hit("waiting-for-apply").count + a.hit("blocked-reads").count +
 		a.hit("late-heartbeats").count/2
-	if slow.repeated && a.hit("slow-fdatasync").count == 0 && 10*local <= slow.count {
+	if slow.repeated && a.hit("slow-fdatasync").count == 0 && minSlowPerLocal*local <= slow.count {
 		e.quote(slow.lines[0])
 	}
 }
 
 // longPause finds a heartbeat that was later than an election timeout, with no fsync that accounts for it.
 func longPause(a *Analysis, e *Evidence) {
+	const electionTimeout = defaultElectionMs * millisecond
 	late := a.hit("late-heartbeats")
-	if late.worst >= second && a.hit("slow-fdatasync").worst < late.worst/3 && !a.hit("slow-writes").repeated {
+	syncExplains := a.hit("slow-fdatasync").worst >= late.worst/3
+	if late.worst >= electionTimeout && !syncExplains && !a.hit("slow-writes").repeated {
 		e.quote(late.lines[len(late.lines)-1])
 		e.Detail = timeSpan(late.worst).Text()
 		for _, writer := range late.writers {
@@ -175,7 +198,7 @@ func pauseWithFastDisk(a *Analysis, e *Evidence) {
 
 // longRequest finds a request that took seconds in a cluster that was otherwise fast and complete.
 func longRequest(a *Analysis, e *Evidence) {
-	if l := &a.latency; l.worst >= 2*second && !a.hit("slow-small-requests").repeated && !a.timeline.lifecycle &&
+	if l := &a.latency; l.worst >= longStall && !a.hit("slow-small-requests").repeated && !a.timeline.lifecycle &&
 		a.hit("slow-fdatasync").count+a.hit("peer-connection").count == 0 {
 		e.quote(l.lines[len(l.lines)-1])
 		e.Detail = timeSpan(l.worst).Text()
@@ -229,7 +252,7 @@ func slowFsync(a *Analysis, e *Evidence) {
 	for _, h := range a.in.Histograms {
 		e.slowFsync(h)
 	}
-	a.quantiles(e, input.WALFsync, 25*millisecond)
+	a.quantiles(e, input.WALFsync, slowFsyncQuantile)
 }
 
 func slowCommit(a *Analysis, e *Evidence) {
@@ -238,18 +261,19 @@ func slowCommit(a *Analysis, e *Evidence) {
 			e.exceeds(h, threshold{256 * millisecond, 10, 4}, threshold{64 * millisecond, 200, 8})
 		}
 	}
-	a.quantiles(e, input.BackendCommit, 60*millisecond)
+	a.quantiles(e, input.BackendCommit, slowCommitQuantile)
 }
 
 // marginalFsync finds a p99 above the 10 ms that etcd recommends, on a disk that is not slow outright.
 func marginalFsync(a *Analysis, e *Evidence) {
+	const minSamples = 1000
 	for _, h := range a.in.Histograms {
-		if h.Name == input.WALFsync && h.Count >= 1000 && !new(Evidence).slowFsync(h) {
+		if h.Name == input.WALFsync && h.Count >= minSamples && !new(Evidence).slowFsync(h) {
 			e.exceeds(h, threshold{16 * millisecond, 10, 1})
 		}
 	}
-	if !a.quantiles(new(Evidence), input.WALFsync, 25*millisecond) {
-		a.quantiles(e, input.WALFsync, 10*millisecond)
+	if !a.quantiles(new(Evidence), input.WALFsync, slowFsyncQuantile) {
+		a.quantiles(e, input.WALFsync, marginalFsyncQuantile)
 	}
 }
 
@@ -297,27 +321,28 @@ func (a *Analysis) roundTrips(e *Evidence, above int64) {
 	}
 }
 
-func slowRoundTrip(a *Analysis, e *Evidence) { a.roundTrips(e, 100*millisecond) }
+func slowRoundTrip(a *Analysis, e *Evidence) { a.roundTrips(e, slowTrip) }
 
 func marginalRoundTrip(a *Analysis, e *Evidence) {
 	var slow Evidence
 	slowRoundTrip(a, &slow)
 	if slow.Lines == nil {
-		a.roundTrips(e, 50*millisecond)
+		a.roundTrips(e, marginalTrip)
 	}
 }
 
 // fastRoundTrip needs a second round of samples, because the first is taken as the member starts.
 func fastRoundTrip(a *Analysis, e *Evidence) {
+	const firstRound = 2 // samples
 	for _, h := range a.in.Histograms {
 		if h.Name != input.PeerRoundTrip {
 			continue
 		}
-		if new(Evidence).exceeds(h, threshold{25 * millisecond, 0, 1}) {
+		if new(Evidence).exceeds(h, threshold{maxFastTrip, 0, 1}) {
 			e.Lines = nil
 			return
 		}
-		if h.Count > 2 {
+		if h.Count > firstRound {
 			e.quote(h.Totals...)
 			e.Detail = msg.New("%s on average", timeSpan(h.Sum/h.Count))
 		}
@@ -326,7 +351,7 @@ func fastRoundTrip(a *Analysis, e *Evidence) {
 
 // diskStall finds a lone sync that was long enough to matter. A process that is paused during a sync logs the same.
 func diskStall(a *Analysis, e *Evidence) {
-	if h := a.hit("slow-fdatasync"); !h.repeated && h.worst >= 2*second {
+	if h := a.hit("slow-fdatasync"); !h.repeated && h.worst >= longStall {
 		e.quote(h.lines[len(h.lines)-1])
 		e.Detail = timeSpan(h.worst).Text()
 	}
@@ -334,8 +359,9 @@ func diskStall(a *Analysis, e *Evidence) {
 
 // readsStuck finds reads that waited for seconds although there was a leader and no member came or went.
 func readsStuck(a *Analysis, e *Evidence) {
+	const minLines = 4
 	h := a.hit("read-index")
-	if h.count >= 4 && !a.hit("slow-small-requests").repeated && !a.timeline.lifecycle &&
+	if h.count >= minLines && !a.hit("slow-small-requests").repeated && !a.timeline.lifecycle &&
 		a.hit("leader-lost").count+a.hit("peer-connection").count+a.hit("no-consensus").count == 0 {
 		e.quote(h.lines[0])
 	}

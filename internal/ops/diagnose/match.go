@@ -32,7 +32,14 @@ const overloaded = "server is likely overloaded"
 const quotesMax = 3
 
 // matcher finds the messages of all rules in one pass over a line. It lists them by a hash of their first two bytes.
-type matcher [1 << 10][]pattern
+type matcher [1 << (2 * letterBits)][]pattern
+
+// The low bits of an ASCII letter say which letter it is, and the next bit is set in lower case.
+const (
+	letterBits   = 5
+	letterMask   = 1<<letterBits - 1
+	lowerCaseBit = 1 << letterBits
+)
 
 type pattern struct {
 	text string
@@ -40,7 +47,7 @@ type pattern struct {
 }
 
 // bucket is the same for upper and lower case.
-func bucket(s string) int { return int(s[0]&31)<<5 | int(s[1]&31) }
+func bucket(s string) int { return int(s[0]&letterMask)<<letterBits | int(s[1]&letterMask) }
 
 var matchers = sync.OnceValue(func() *matcher {
 	m := new(matcher)
@@ -59,7 +66,8 @@ func (m *matcher) find(rules []int, s string) []int {
 			continue
 		}
 		for _, p := range m[bucket(s[i:])] {
-			if s[i]|0x20 == p.text[0]|0x20 && strings.HasPrefix(s[i+1:], p.text[1:]) && !slices.Contains(rules, p.rule) {
+			sameInitial := s[i]|lowerCaseBit == p.text[0]|lowerCaseBit
+			if sameInitial && strings.HasPrefix(s[i+1:], p.text[1:]) && !slices.Contains(rules, p.rule) {
 				rules = append(rules, p.rule)
 			}
 		}
@@ -172,7 +180,7 @@ func (a *Analysis) entry(e *input.Entry) (known bool) {
 	case e.Server && (e.Level == "info" || e.Level == "debug"):
 		a.ordinary++
 	case e.Server || e.Level == "panic":
-		if !a.exit.explained || !isFatal(e) {
+		if !a.exit.explained || !isFatal(e) { // Once the exit has a reason, more fatal lines add nothing.
 			a.remark(e, meaningOf(e))
 		}
 		return true
@@ -191,6 +199,7 @@ func (a *Analysis) entry(e *input.Entry) (known bool) {
 
 // soundsWrong reports whether a line without a level reads like an error.
 func soundsWrong(s string) bool {
+	// Some words lack their first letter, so that they match in either case.
 	return containsAny(s, "rror", "ailed", "ailure", "annot ", "nable to", "nhealthy", "timed out", "refused",
 		"Degraded") &&
 		!strings.Contains(s, "failureThreshold") && !strings.Contains(s, "No unhealthy members")

@@ -11,6 +11,9 @@ import (
 const (
 	membersMax = 64 // that are followed, counting the members that have been replaced over time
 	clusterMax = 9  // as in the simulator
+	usualSize  = 3  // of a cluster whose size the input does not state
+
+	maxIDDigits = 16 // A member ID is 64 bits in hex.
 )
 
 // member is what is known about one member ID.
@@ -69,7 +72,7 @@ func (r *roster) get(id string) *member {
 			return m
 		}
 	}
-	if id == "" || id == "0" || len(id) > 16 || len(r.members) == membersMax {
+	if id == "" || id == "0" || len(id) > maxIDDigits || len(r.members) == membersMax {
 		return nil
 	}
 	r.members = append(r.members, &member{id: strings.Clone(id)})
@@ -85,11 +88,12 @@ func (r *roster) observe(e *input.Entry) *source {
 		i, r.sources = len(r.sources), append(r.sources, &source{origin: strings.Clone(e.Origin)})
 	}
 	s := r.sources[i]
-	if e.At < s.latest-second {
+	goesBack := e.At < s.latest-second // Time goes back where another log begins.
+	if goesBack {
 		s.author = author{}
 	}
 	s.author.observe(e)
-	s.mixed, s.latest = s.mixed || e.At < s.latest-second, e.At // Time goes back where another log begins.
+	s.mixed, s.latest = s.mixed || goesBack, e.At
 	if m := r.get(e.Field("local-member-id")); m != nil {
 		s.mixed, s.member = s.mixed || s.member != nil && s.member != m, m
 		if _, name, ok := strings.Cut(e.Field("local-member-attributes"), "{Name:"); ok {

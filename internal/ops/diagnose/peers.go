@@ -12,6 +12,9 @@ import (
 // stuckAfter is how many elections in a row show that a member is not getting votes. Two can be a split vote.
 const stuckAfter = 4
 
+// eventSlack is how far apart two events, often in different logs, can be and still count as simultaneous.
+const eventSlack = 5 * second
+
 // leaderless returns a member's series of failed elections, or nil.
 func (s *memberState) leaderless() *campaign {
 	switch {
@@ -33,8 +36,9 @@ func (a *Analysis) isolated(m *member) bool {
 	}
 	for _, other := range a.roster.members {
 		s := &other.state
-		if other != m && s.leaderless() == nil && s.outage.from == 0 && s.joinedAt > c.from-5*second && s.joinedAt < c.to &&
-			c.hadLeader {
+		healthy := s.leaderless() == nil && s.outage.from == 0
+		joinedMeanwhile := s.joinedAt > c.from-eventSlack && s.joinedAt < c.to
+		if other != m && healthy && joinedMeanwhile && c.hadLeader {
 			return true
 		}
 	}
@@ -49,7 +53,7 @@ func (a *Analysis) unreachable() (list []*member) {
 			return nil
 		}
 		s := &m.state
-		planned := distance(s.outage.from, a.timeline.stoppedAt) < 5*second && a.timeline.end-s.outage.from < 5*second
+		planned := distance(s.outage.from, a.timeline.stoppedAt) < eventSlack && a.timeline.end-s.outage.from < eventSlack
 		if s.outage.from != 0 && !s.removed && !planned && s.leaderless() != &s.campaign &&
 			(m.listed || len(a.in.Members) == 0) {
 			list = append(list, m)
@@ -146,7 +150,8 @@ func majorityDown(a *Analysis, e *Evidence) {
 	var signs Evidence
 	noElection(a, &signs)
 	size, leaderless := a.roster.size(), len(signs.Lines) > 0 || a.hit("stepped-down").count > 0
-	if len(down) == 0 || 2*(size-len(down)) > size || !leaderless && (a.roster.voters == 0 || len(down) == size) {
+	hasQuorum := 2*(size-len(down)) > size
+	if len(down) == 0 || hasQuorum || !leaderless && (a.roster.voters == 0 || len(down) == size) {
 		return
 	}
 	for _, m := range down {
@@ -156,10 +161,12 @@ func majorityDown(a *Analysis, e *Evidence) {
 		}
 		e.outage(m, &m.state.outage)
 	}
+
 	// The members of a cluster that is just starting miss each other too.
+	const startupTime = 30 * second
 	e.vague = a.hit("stepped-down").count+a.hit("leader-lost").count == 0 &&
 		!slices.ContainsFunc(down, func(m *member) bool {
-			return m.state.outage.kinds[refused] && m.state.outage.to-m.state.outage.from >= 30*second
+			return m.state.outage.kinds[refused] && m.state.outage.to-m.state.outage.from >= startupTime
 		})
 	e.Detail = msg.New("%d of %d members", len(down), max(size, len(down)))
 }
@@ -170,7 +177,7 @@ func majorityReturned(a *Analysis, e *Evidence) {
 		if c := m.state.leaderless(); c == &m.state.pastCampaign && !a.isolated(m) {
 			var found Evidence
 			for _, peer := range a.roster.members {
-				if o := &peer.state.pastOutage; o.from != 0 && o.isDown() && o.from < c.to && o.to > c.from-5*second {
+				if o := &peer.state.pastOutage; o.from != 0 && o.isDown() && o.from < c.to && o.to > c.from-eventSlack {
 					found.outage(peer, o)
 				}
 			}
@@ -224,9 +231,10 @@ func (t *timeline) recurs(m *member, kind eventKind, excuses func(eventKind) boo
 
 // frequentElections leaves out those that restarts, crashes and transfers explain.
 func frequentElections(a *Analysis, e *Evidence) {
+	const maxTransferLines = 1
+	isStartOrStop := func(kind eventKind) bool { return kind <= stopping || kind == refused }
 	for _, m := range a.roster.members {
-		if a.hit("leader-transfer").count < 2 &&
-			a.timeline.recurs(m, lostLeader, func(kind eventKind) bool { return kind <= stopping || kind == refused }) {
+		if a.hit("leader-transfer").count <= maxTransferLines && a.timeline.recurs(m, lostLeader, isStartOrStop) {
 			e.quote(m.lines[lostLeader], m.lines[joined])
 		}
 	}
@@ -278,17 +286,15 @@ func leaderlessWithoutPeers(a *Analysis, e *Evidence) {
 func twoDown(a *Analysis, e *Evidence) {
 	var down Evidence
 	peerDown(a, &down)
-	if len(down.Members) == 2 && a.roster.voters == 0 && a.roster.size() <= 3 {
+	if len(down.Members) == 2 && a.roster.voters == 0 && a.roster.size() <= usualSize {
 		*e = down
 	}
 }
 
 // peersRejected finds failed handshakes on a member that has never been in contact with the peers that it misses.
 func peersRejected(a *Analysis, e *Evidence) {
-	if slices.ContainsFunc(a.unreachable(), func(m *member) bool {
-		return !m.state.known &&
-			!m.state.outage.kinds[refused]
-	}) {
+	neverConnected := func(m *member) bool { return !m.state.known && !m.state.outage.kinds[refused] }
+	if slices.ContainsFunc(a.unreachable(), neverConnected) {
 		e.quote(a.hit("peer-handshake").lines...)
 	}
 }

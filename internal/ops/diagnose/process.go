@@ -65,9 +65,10 @@ func hasHost(urls, host string) bool {
 
 // endsInShutdown reports whether the input ends as several members are stopped together.
 func (t *timeline) endsInShutdown() bool {
+	const shutdownWindow = 10 * second
 	stops := 0
 	for _, e := range t.events {
-		if e.kind == stopping && t.end-e.at < 10*second && (stops == 0 || e.at != t.stoppedAt) {
+		if e.kind == stopping && t.end-e.at < shutdownWindow && (stops == 0 || e.at != t.stoppedAt) {
 			stops++
 		}
 	}
@@ -78,6 +79,7 @@ func (t *timeline) endsInShutdown() bool {
 func terminated(a *Analysis, e *Evidence) {
 	t, open := &a.timeline, false
 	for _, event := range t.events {
+		// A stop stays open until some member starts. The two kinds of start come first among the kinds.
 		open = event.kind == stopping || open && event.kind > restarted
 	}
 	if open && !t.endsInShutdown() && !a.isHealthy() {
@@ -89,7 +91,8 @@ func terminated(a *Analysis, e *Evidence) {
 }
 
 func terminatedAgain(a *Analysis, e *Evidence) {
-	if a.hit("shutdown").count >= 3 {
+	const minShutdowns = 3
+	if a.hit("shutdown").count >= minShutdowns {
 		restartLoop(a, e)
 		if e.Lines != nil {
 			e.quote(a.timeline.stopLine)

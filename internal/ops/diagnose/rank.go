@@ -57,7 +57,7 @@ func weigh(id CauseID, evidence []Evidence) candidate {
 			c.firm += points
 		}
 	}
-	c.firm += min(ambiguous, strong-1)
+	c.firm += min(ambiguous, strong-1) // Ambiguous evidence alone never makes a cause likely.
 	return c
 }
 
@@ -124,7 +124,7 @@ func withoutSymptoms(all []candidate, evidence []Evidence) (kept []candidate) {
 				continue
 			}
 			affected, others := finding(root, evidence).Members, finding(c, evidence).Members
-			c.total = min(c.total, root.total*2/3)
+			c.total = min(c.total, root.total*2/3) // A symptom ranks well below its cause.
 			if c.cause != QuorumLost &&
 				(affected == nil || len(others) <= len(affected) || root.cause == QuorumLost) {
 				c.total = 0
@@ -140,14 +140,15 @@ func withoutSymptoms(all []candidate, evidence []Evidence) (kept []candidate) {
 // establishes reports whether a root cause has evidence that its symptom alone would not produce. The weaker the
 // symptom's own case, the less that takes.
 func establishes(root, symptom candidate, evidence []Evidence) bool {
+	const minWeakPoints = 2
 	return slices.ContainsFunc(evidence, func(e Evidence) bool {
 		points := int(e.Rule.Points[root.cause])
 		switch {
-		case 2*int(e.Rule.Points[symptom.cause]) >= points:
+		case 2*int(e.Rule.Points[symptom.cause]) >= points: // The symptom could have produced it too.
 			return false
 		case symptom.cause == EtcdUnreachable:
-			return points >= enough || points >= 2 && root.total >= enough && e.Rule.Points[EtcdUnreachable] == 0 &&
-				slices.Contains(e.Rule.Suggests(), &Causes[root.cause])
+			return points >= enough || points >= minWeakPoints && root.total >= enough &&
+				e.Rule.Points[EtcdUnreachable] == 0 && slices.Contains(e.Rule.Suggests(), &Causes[root.cause])
 		case e.Rule.Ambiguous && symptom.cause != MemberDown:
 			return points > strong+1 && root.total >= symptom.total/2
 		}
@@ -158,6 +159,7 @@ func establishes(root, symptom candidate, evidence []Evidence) bool {
 // adds reports whether a cause is worth listing after better ones: it is a close alternative to the best, it may be
 // behind the best, or it has good evidence that none of them explains.
 func adds(c candidate, better []candidate, evidence []Evidence) bool {
+	// It is near with half of the best's points and three fifths of its solid ones, or with three quarters of its points.
 	near := 2*c.total >= better[0].total && 5*c.solid >= 3*better[0].solid || 4*c.total >= 3*better[0].total
 	behind := c.solid >= strong && slices.Contains(roots[better[0].cause], c.cause)
 	return near || behind || slices.ContainsFunc(evidence, func(e Evidence) bool {
@@ -168,10 +170,11 @@ func adds(c candidate, better []candidate, evidence []Evidence) bool {
 
 // decide marks the findings that rest on the same evidence as the best and have nearly as many points.
 func (r *Report) decide(chosen []candidate, evidence []Evidence) {
-	tenths := 7
+	const tieTenths, thinTieTenths = 7, 6 // of the best's points; it takes fewer to tie with a best that is thin
+	tenths := tieTenths
 	r.Verdict = Found
 	if len(chosen) > 0 && chosen[0].solid < enough && chosen[0].cause != EtcdUnreachable {
-		tenths = 6
+		tenths = thinTieTenths
 	}
 	for i, c := range chosen {
 		shares := slices.ContainsFunc(evidence, func(e Evidence) bool {

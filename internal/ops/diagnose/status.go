@@ -14,7 +14,7 @@ import (
 // allFollow reports whether there is a status for what may be every member, and none is the leader. Releases before 3.4
 // have no other way to show that.
 func (a *Analysis) allFollow() bool {
-	return len(a.in.Statuses) >= max(3, a.roster.voters) &&
+	return len(a.in.Statuses) >= max(usualSize, a.roster.voters) &&
 		!slices.ContainsFunc(a.in.Statuses, func(s input.Status) bool { return s.Leader || s.Failed || s.NoLeader })
 }
 
@@ -82,6 +82,7 @@ func (a *Analysis) silent() (e Evidence, endpoints int) {
 	}
 	for _, h := range a.in.Healths {
 		if h.Endpoint != "" {
+			// An error about an alarm or a learner comes from the member, so it has answered.
 			answered[h.Endpoint] = answered[h.Endpoint] || h.Healthy || containsAny(h.Error, "alarm", "Alarm", "learner")
 		}
 	}
@@ -136,6 +137,7 @@ func endpointNotListed(a *Analysis, e *Evidence) {
 // endpointSlow finds a member that is running and has a leader, but fails the health check or is far slower at it than
 // another member.
 func endpointSlow(a *Analysis, e *Evidence) {
+	const slack, maxHealthTime = 400 * millisecond, second
 	fastest := int64(minute)
 	for _, h := range a.in.Healths {
 		if h.Healthy {
@@ -146,8 +148,9 @@ func endpointSlow(a *Analysis, e *Evidence) {
 		runs := slices.ContainsFunc(a.in.Statuses, func(s input.Status) bool {
 			return s.Endpoint == h.Endpoint && !s.Failed && !s.NoLeader
 		})
-		if h.Healthy && h.Took > min(400*millisecond+2*fastest, second) || strings.Contains(h.Error, "fetch the alarm") ||
-			!h.Healthy && runs && !containsAny(h.Error, "Alarm", "learner") {
+		slow := h.Healthy && h.Took > min(slack+2*fastest, maxHealthTime)
+		fails := !h.Healthy && runs && !containsAny(h.Error, "Alarm", "learner")
+		if slow || strings.Contains(h.Error, "fetch the alarm") || fails {
 			e.quote(h.Line)
 			e.blame(a.roster.at(h.Endpoint))
 		}
@@ -306,10 +309,12 @@ func (a *Analysis) databases() (list []database) {
 
 // mostlyFree finds free space that matters. Half of a small database is often free, and is reused soon.
 func mostlyFree(a *Analysis, e *Evidence) {
+	const largeFree, minFree = 100e6, 8e6 // bytes
 	for _, d := range a.databases() {
 		free := d.size - d.inUse
-		if d.inUse > 0 && (2*free >= d.size && (free >= 100e6 || d.quota > 0 && 2*d.size >= d.quota) ||
-			5*free >= 4*d.size && free >= 8e6) {
+		halfFree, fourFifthsFree := 2*free >= d.size, 5*free >= 4*d.size
+		halfOfQuota := d.quota > 0 && 2*d.size >= d.quota
+		if d.inUse > 0 && (halfFree && (free >= largeFree || halfOfQuota) || fourFifthsFree && free >= minFree) {
 			e.quote(d.lines...)
 			e.Detail = msg.New("%s in use of %s", byteSize(d.inUse), byteSize(d.size))
 			e.Space = Space{d.size, d.inUse, d.quota}
@@ -321,8 +326,11 @@ func nearQuota(a *Analysis, e *Evidence) {
 	const defaultQuota = 2 << 30
 	for _, d := range a.databases() {
 		quota := cmp.Or(d.quota, defaultQuota)
+		nearlyFull := 5*d.size >= 4*quota
+		mostlyInUse := d.inUse == 0 || 2*d.inUse > d.size // as far as the input shows
 		// A file far beyond the default shows that the quota has been raised, but not to what.
-		if 5*d.size >= 4*quota && (d.inUse == 0 || 2*d.inUse > d.size) && (d.quota > 0 || d.size < quota+quota/20) {
+		quotaApplies := d.quota > 0 || d.size < quota+quota/20
+		if nearlyFull && mostlyInUse && quotaApplies {
 			e.quote(d.lines...)
 			e.Detail = msg.New("%s, with a quota of %s", byteSize(d.size), byteSize(quota))
 			e.Space = Space{d.size, d.inUse, quota}

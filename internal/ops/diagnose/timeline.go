@@ -188,7 +188,7 @@ func (t *timeline) replay(r *roster, statuses []input.Status) {
 	restartedAt := int64(-replaying)
 	for _, e := range t.events {
 		t.end = e.at
-		if e.kind <= transferred {
+		if e.kind <= transferred { // a start, a stop or a transfer
 			t.moments = append(t.moments, e.at)
 		}
 		if e.kind == stopping {

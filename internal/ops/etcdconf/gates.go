@@ -51,6 +51,8 @@ func (imp *Import) checkGates(flags map[string]string) {
 			imp.refuse(msg.Raw("unrecognized feature gate: " + name))
 		}
 	}
+
+	// Some gates also have a flag of their own.
 	for _, g := range etcdflag.Gates(0) {
 		if g.Flag == "" || flags[g.Flag] == "" || !imp.has(g.Flag) {
 			continue

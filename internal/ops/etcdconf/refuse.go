@@ -39,7 +39,7 @@ func bothSet(one, other string) msg.Text {
 
 // check adds the reasons why etcd would not start a member. flags are the ones that take effect.
 func (imp *Import) check(m *member, flags map[string]string) {
-	if imp.minor != 0 && imp.minor < oldestMinor {
+	if imp.minor != 0 && imp.minor < oldestMinor { // 0 means that the text shows no version.
 		return
 	}
 	imp.checkCommandLine(m)

@@ -29,7 +29,8 @@ func longestCluster(members []map[string]string) (cluster string) {
 func listedNames(cluster string) (list []string) {
 	for entry := range strings.SplitSeq(strings.Trim(cluster, ", "), ",") {
 		name, _, ok := strings.Cut(strings.TrimSpace(entry), "=")
-		if !ok || strings.Contains(entry, "{{") && strings.Contains(entry, "range") || len(list) == replicasMax {
+		isTemplateLoop := strings.Contains(entry, "{{") && strings.Contains(entry, "range")
+		if !ok || isTemplateLoop || len(list) == replicasMax {
 			return nil
 		}
 		if !slices.Contains(list, name) {

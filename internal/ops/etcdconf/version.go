@@ -15,6 +15,12 @@ import (
 // oldestMinor is the oldest version whose flags and startup checks are known.
 const oldestMinor = 4
 
+// The last versions that had other defaults than etcd 3.6.
+const (
+	lastMinorWithoutPreVote    = 4
+	lastMinorWithRareSnapshots = 5
+)
+
 // release matches an image, a release archive, the variable in etcd's install instructions and etcd --version.
 var release = regexp.MustCompile(
 	`(?:etcd(?:-\w+)?:(?:\$\{\w+:-)?|etcd-v|ETCD_VER(?:SION)?=|etcd Version: )v?3\.(\d{1,2})\b`)
@@ -32,6 +38,7 @@ func (imp *Import) readVersion(text string, members []*member) {
 	}
 	for _, match := range release.FindAllStringSubmatch(strings.Join(list, " "), -1) {
 		minor, _ := strconv.ParseInt(match[1], 10, 64) // two digits
+		// A minor version of 0 would mean that the text shows no version.
 		minor = max(minor, 1)
 		if !imp.Tagged || minor < imp.minor {
 			imp.minor, imp.Tagged = minor, true
@@ -72,10 +79,11 @@ func (imp *Import) addDefaults(m *member, flags map[string]string) {
 		}
 	}
 	var older []config.Pair
-	if imp.Tagged && imp.minor <= 4 {
+	if imp.Tagged && imp.minor <= lastMinorWithoutPreVote {
 		older = append(older, config.Pair{Key: "pre-vote", Value: "false"})
 	}
-	if imp.Tagged && imp.minor <= 5 && m.installer != k3s && m.installer != kubeadm { // both set 10,000 themselves
+	setsSnapshotCount := m.installer == k3s || m.installer == kubeadm // both to 10,000
+	if imp.Tagged && imp.minor <= lastMinorWithRareSnapshots && !setsSnapshotCount {
 		older = append(older, config.Pair{Key: "snapshot-count", Value: "100000"})
 	}
 	if filled := fill(older...); filled != "" {

@@ -50,7 +50,7 @@ func addWord(list []string, raw, w string) []string {
 	case w == "" || w == "-":
 	case sameLine && strings.HasPrefix(before, "ETCD_") && strings.HasSuffix(before, ":"): // as in a Compose file
 		list[last] = strings.TrimSuffix(before, ":") + "=" + w
-	case len(before) > script.ClusterBytesMax:
+	case len(before) > script.ClusterBytesMax: // It is already too long for any setting, so stop joining.
 		return append(list, w)
 	case strings.HasSuffix(before, ",") && w[0] != '-' && !isVariable(name), // a list that goes on in the next line
 		sameLine && strings.Count(before, "{{") > strings.Count(before, "}}"): // a template

@@ -127,7 +127,7 @@ func (e *Entry) parseText(s string) bool {
 	e.Dated = ok
 	if rest[1] == ' ' { // W | etcdserver: text
 		e.Level = map[byte]string{'C': "fatal", 'E': "error", 'W': "warn", 'N': "info", 'I': "info", 'D': "debug"}[rest[0]]
-		e.Message = rest[4:]
+		e.Message = rest[len("W | "):]
 		if pkg, message, found := strings.Cut(e.Message, ": "); found && !strings.Contains(pkg, " ") {
 			e.Message = message
 		}
@@ -137,8 +137,10 @@ func (e *Entry) parseText(s string) bool {
 	// zap separates the level, logger, caller, message and fields with tabs, which pasting may turn into spaces.
 	end := strings.IndexAny(rest, ": \t")
 	e.Level, rest = strings.ToLower(rest[:end]), rest[end+1:]
-	if caller := strings.Index(rest, ".go:"); caller >= 0 && len(strings.Fields(rest[:caller])) <= 2 {
-		rest = rest[caller+4+digits(rest[caller+4:]):]
+	const maxCallerWords = 2 // the logger and the file; a later ".go:" is part of the message
+	if caller := strings.Index(rest, ".go:"); caller >= 0 && len(strings.Fields(rest[:caller])) <= maxCallerWords {
+		rest = rest[caller+len(".go:"):]
+		rest = rest[digits(rest):]
 	}
 	if i := strings.Index(rest, `{"`); i >= 0 {
 		e.fields, _ = scan(e.fields, rest[i:])
@@ -154,7 +156,7 @@ func (e *Entry) parseText(s string) bool {
 // isLeveled reports whether s starts with a log level.
 func isLeveled(s string) bool {
 	s = strings.TrimLeft(s, " \t")
-	if len(s) > 4 && s[1:4] == " | " {
+	if len(s) > len("W | ") && strings.HasPrefix(s[1:], " | ") {
 		return strings.IndexByte("CEWNID", s[0]) >= 0
 	}
 	end := strings.IndexAny(s, ": \t")

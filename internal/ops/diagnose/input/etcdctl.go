@@ -86,12 +86,12 @@ func (r *Reader) etcdctlText(l Line, s string) bool {
 func isCommand(s string) bool {
 	for _, prompt := range [...]string{"$ ", "# "} {
 		before, command, found := strings.Cut(s, prompt)
-		if found && strings.Count(before, " ") <= 1 && !strings.Contains(command, "curl: ") && !strings.Contains(command,
-			"/v2/") &&
-			!strings.Contains(before, "{") &&
-			(strings.Contains(command, "etcdctl ") ||
-				hasPrefix(command, "etcdutl ", "talosctl ", "oc ") || hasPrefix(command, "curl ", "kubectl ", "journalctl ",
-				"cat ")) {
+		isPrompt := found && strings.Count(before, " ") <= 1 && !strings.Contains(before, "{")
+		if !isPrompt || strings.Contains(command, "curl: ") || strings.Contains(command, "/v2/") {
+			continue
+		}
+		if strings.Contains(command, "etcdctl ") ||
+			hasPrefix(command, "etcdutl ", "talosctl ", "oc ", "curl ", "kubectl ", "journalctl ", "cat ") {
 			return true
 		}
 	}
@@ -111,6 +111,7 @@ func (r *Reader) tableText(l Line, cells []string) bool {
 }
 
 func (r *Reader) row(l Line, cells []string) bool {
+	const minCells, minMemberCells = 3, 4
 	for i := range cells {
 		cells[i] = strings.TrimSpace(cells[i])
 	}
@@ -118,17 +119,17 @@ func (r *Reader) row(l Line, cells []string) bool {
 	case isHashRow(cells):
 		return r.addHash(Hash{Line: l, Endpoint: cells[0], Value: integer(cells[1]),
 			Revision: integer(strings.Join(cells[2:], ""))})
-	case len(cells) < 3:
+	case len(cells) < minCells:
 		return false
-	case len(cells) >= 4 && isID(cells[0]) && (cells[1] == "started" || cells[1] == "unstarted"):
+	case len(cells) >= minMemberCells && isID(cells[0]) && (cells[1] == "started" || cells[1] == "unstarted"):
 		cells = append(cells, "", "")
 		r.addMember(Member{l, cells[0], cells[2], cells[3], cells[4], cells[5] == "true"})
 		return true
-	case !strings.Contains(cells[0], ":") || strings.Contains(cells[0], " "):
+	case !strings.Contains(cells[0], ":") || strings.Contains(cells[0], " "): // The other rows start with an endpoint.
 		return false
 	case cells[1] == "true" || cells[1] == "false":
 		return r.addHealth(Health{l, cells[0], cells[1] == "true", Duration(cells[2]), strings.Join(cells[3:], "")})
-	case !isID(cells[1]) || digits(cells[2]) == 0:
+	case !isID(cells[1]) || digits(cells[2]) == 0: // A status row goes on with an ID and a version.
 		return false
 	}
 	// Every version prints sizes, then roles, then the term and indexes, and then errors. Later ones have more of each.
@@ -158,11 +159,14 @@ func (r *Reader) row(l Line, cells []string) bool {
 
 // isHashRow reports whether a row has an endpoint, a 32-bit hash and perhaps a revision.
 func isHashRow(cells []string) bool {
-	if len(cells) < 2 || len(cells) > 4 || strings.Contains(cells[0], " ") {
+	const minCells, maxCells = 2, 4
+	const minPortDigits, minHashDigits = 4, 5
+	if len(cells) < minCells || len(cells) > maxCells || strings.Contains(cells[0], " ") {
 		return false
 	}
 	colon, numbers := strings.LastIndexByte(cells[0], ':'), strings.Join(cells[1:], "")
-	return colon > 0 && digits(cells[0][colon+1:]) >= 4 && len(cells[1]) >= 5 && digits(numbers) == len(numbers)
+	return colon > 0 && digits(cells[0][colon+1:]) >= minPortDigits && len(cells[1]) >= minHashDigits &&
+		digits(numbers) == len(numbers)
 }
 
 func (r *Reader) addHash(h Hash) bool {

@@ -141,8 +141,9 @@ func unquote(value string) string {
 		case 't':
 			out = append(out, '\t')
 		case 'u':
-			c, _ := strconv.ParseUint(s[i+1:min(i+5, len(s))], 16, 16)
-			out, i = append(out, string(rune(c))...), i+4
+			const hexDigits = 4
+			c, _ := strconv.ParseUint(s[i+1:min(i+1+hexDigits, len(s))], 16, 16)
+			out, i = append(out, string(rune(c))...), i+hexDigits
 		default:
 			out = append(out, s[i])
 		}

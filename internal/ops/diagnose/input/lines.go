@@ -55,8 +55,9 @@ func eachLine(file io.Reader, do, overflow func(string)) error {
 // Printable removes what could control a terminal or reorder the text around it: escape sequences, control characters
 // other than tab, and invisible formatting. It reads a byte that is not UTF-8 as Latin-1.
 func Printable(s string) string {
+	const escape, del, noBreakSpace = 0x1b, 0x7f, 0xa0
 	i := 0
-	for i < len(s) && (s[i] >= ' ' && s[i] < 0x7f || s[i] == '\t') {
+	for i < len(s) && (s[i] >= ' ' && s[i] < del || s[i] == '\t') {
 		i++
 	}
 	if i == len(s) {
@@ -70,14 +71,17 @@ func Printable(s string) string {
 		}
 		i += size
 		switch {
-		case c == 0x1b && strings.HasPrefix(s[i:], "["): // a color or a cursor movement, which ends with a letter
+		case c == escape && strings.HasPrefix(s[i:], "["): // a color or a cursor movement, which ends with a letter
 			for i++; i < len(s) && s[i] >= ' ' && s[i] < '@'; i++ {
 			}
 			i++
-		case c == 0xa0:
+		case c == noBreakSpace:
 			out = append(out, ' ')
-		case c < ' ' && c != '\t', c >= 0x7f && c < 0xa0, c >= 0x200b && c <= 0x200f, c >= 0x2028 && c <= 0x202e,
-			c >= 0x2066 && c <= 0x2069, c == 0xfeff:
+		case c < ' ' && c != '\t', c >= del && c < noBreakSpace: // control characters
+		case c >= 0x200b && c <= 0x200f: // zero-width characters and direction marks
+		case c >= 0x2028 && c <= 0x202e: // line and paragraph separators, direction embeddings and overrides
+		case c >= 0x2066 && c <= 0x2069: // direction isolates
+		case c == 0xfeff: // the byte order mark
 		default:
 			out = utf8.AppendRune(out, c)
 		}

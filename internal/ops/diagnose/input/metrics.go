@@ -69,7 +69,8 @@ func (r *Reader) metric(l Line, s string) bool {
 	}
 	number, _, _ := strings.Cut(strings.TrimLeft(rest, " \t|"), " ") // A timestamp may follow.
 	value, err := strconv.ParseFloat(number, 64)
-	if err != nil || !(value >= 0 && value < 1e15) {
+	const maxValue = 1e15
+	if err != nil || !(value >= 0 && value < maxValue) { // Written this way, it also skips NaN.
 		return err == nil
 	}
 	switch name {
@@ -93,6 +94,7 @@ func (r *Reader) metric(l Line, s string) bool {
 // sample adds a line to its histogram. A line that the histogram already has starts another member's histogram.
 func (r *Reader) sample(l Line, family, part, labels string, value float64) {
 	const bucketsMax = 64
+	const totalLines = 2 // the sum and the count
 	key, peer, bound := family, "", int64(math.MaxInt64)
 	for label := range strings.SplitSeq(labels, ",") {
 		name, quoted, _ := strings.Cut(strings.TrimSpace(label), "=")
@@ -106,10 +108,10 @@ func (r *Reader) sample(l Line, family, part, labels string, value float64) {
 		}
 	}
 	h := r.open[key]
-	if h == nil || len(h.Totals) == 2 || len(h.Buckets) == bucketsMax ||
-		part == "_bucket" && (h.Totals != nil || slices.ContainsFunc(h.Buckets,
-			func(b Bucket) bool { return b.Bound == bound })) {
-		h = (&Histogram{Name: family, Peer: peer})
+	sameBound := func(b Bucket) bool { return b.Bound == bound }
+	if h == nil || len(h.Totals) == totalLines || len(h.Buckets) == bucketsMax ||
+		part == "_bucket" && (h.Totals != nil || slices.ContainsFunc(h.Buckets, sameBound)) {
+		h = &Histogram{Name: family, Peer: peer}
 		if r.open == nil {
 			r.open = map[string]*Histogram{}
 		}

@@ -97,4 +97,7 @@ func fill(fields object, pattern, s string) (_ object, ok bool) {
 }
 
 // isID reports whether s is a member ID in hex.
-func isID(s string) bool { return s != "" && len(s) <= 16 && strings.Trim(s, "0123456789abcdef") == "" }
+func isID(s string) bool {
+	const maxDigits = 16
+	return s != "" && len(s) <= maxDigits && strings.Trim(s, "0123456789abcdef") == ""
+}

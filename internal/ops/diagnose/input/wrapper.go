@@ -29,7 +29,7 @@ func (r *Reader) unwrap(e *Entry, s string) (content string, whole bool) {
 			s = rest
 		case len(first) == 1 && isLeveled(s): // capnslog without its time, which looks like Compose
 		case strings.HasPrefix(strings.TrimLeft(rest, " "), "| ") && first != "|" && first != "│": // docker compose logs
-			e.Origin, s = first, strings.TrimLeft(rest, " ")[2:]
+			e.Origin, s = first, strings.TrimLeft(rest, " ")[len("| "):]
 		default:
 			s, more = unwrapText(e, s)
 		}
@@ -130,7 +130,8 @@ func unwrapLoosely(e *Entry, s string) string {
 			return s[end+len("]: "):]
 		}
 	}
-	if address, rest, ok := strings.Cut(s, ": "); ok && strings.Count(address, ".") == 3 &&
+	const ipv4Dots = 3
+	if address, rest, ok := strings.Cut(s, ": "); ok && strings.Count(address, ".") == ipv4Dots &&
 		strings.Trim(address, "0123456789.") == "" {
 		return rest
 	}
@@ -148,8 +149,10 @@ func unwrapLoosely(e *Entry, s string) string {
 }
 
 func isHost(s string) bool {
+	const lowerCaseBit = 0x20
 	for _, c := range []byte(s) {
-		if lower := c | 0x20; (lower < 'a' || lower > 'z') && (c < '0' || c > '9') && c != '-' && c != '.' && c != '_' {
+		lower := c | lowerCaseBit
+		if (lower < 'a' || lower > 'z') && (c < '0' || c > '9') && c != '-' && c != '.' && c != '_' {
 			return false
 		}
 	}
@@ -160,31 +163,35 @@ func isHost(s string) bool {
 // hyphens, or syslog's Jan 2 15:04:05. A time without a zone counts as UTC, and one without a year as in 2000.
 func dated(s string) (at int64, rest string, ok bool) {
 	const months = "janfebmaraprmayjunjulaugsepoctnovdec"
-	year, month, day := int64(2000), int64(0), int64(0)
+	const monthLetters, defaultYear = 3, 2000
+	year, month, day := int64(defaultYear), int64(0), int64(0)
 	switch {
 	case len(s) < len("Jan 2 15:04:05"):
 		return 0, s, false
 	case digits(s) == 4 && (s[4] == '-' || s[4] == '/') && s[7] == s[4]:
-		year, month, day, rest = integer(s), integer(s[5:]), integer(s[8:]), s[11:]
+		year, month, day = integer(s), integer(s[len("2006-"):]), integer(s[len("2006-01-"):])
+		rest = s[len("2006-01-02T"):]
 	default: // journalctl names the month in the user's language.
 		name, after, _ := strings.Cut(s, " ")
 		number, after, _ := strings.Cut(strings.TrimLeft(after, " "), " ")
-		if len(name) >= 3 && len(name) <= len("févr.") && len(number) <= 2 && integer(number) > 0 {
-			month, day, rest = int64(strings.Index(months, strings.ToLower(name[:3]))/3+1), integer(number), after
+		if len(name) >= monthLetters && len(name) <= len("févr.") && len(number) <= 2 && integer(number) > 0 {
+			month = int64(strings.Index(months, strings.ToLower(name[:monthLetters]))/monthLetters + 1)
+			day, rest = integer(number), after
 		}
 	}
 	if len(rest) < len("15:04:05") || digits(rest) != 2 || rest[2] != ':' || rest[5] != ':' {
 		return 0, s, false
 	}
 	seconds := time.Date(int(year), time.Month(month), int(day), 0, 0, 0, 0, time.UTC).Unix() +
-		integer(rest)*3600 + integer(rest[3:])*60 + integer(rest[6:])
-	at, rest = seconds*second, rest[8:]
+		integer(rest)*3600 + integer(rest[len("15:"):])*60 + integer(rest[len("15:04:"):])
+	at, rest = seconds*second, rest[len("15:04:05"):]
 	if hasPrefix(rest, ".", ",") {
+		const microDigits = 6
 		n := digits(rest[1:])
-		at, rest = at+integer((rest[1:1+n] + "000000")[:6]), rest[1+n:]
+		at, rest = at+integer((rest[1:1+n] + "000000")[:microDigits]), rest[1+n:]
 	}
 	if hasPrefix(rest, "+", "-") && len(rest) >= len("+0700") {
-		minutes := strings.TrimPrefix(rest[3:], ":")
+		minutes := strings.TrimPrefix(rest[len("+07"):], ":")
 		n := min(2, len(minutes))
 		offset := (integer(rest[1:3])*60 + integer(minutes[:n])) * 60 * second
 		if rest[0] == '+' {
