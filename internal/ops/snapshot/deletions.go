@@ -70,8 +70,9 @@ func (db *DB) deletions(most int, threshold int64) []Deletion {
 }
 
 func (db *DB) describe(d *Deletion) {
+	const sampledNames = 1000 // roughly, to find the usual prefix
 	var names []string
-	changed, stride := make([]bool, len(db.Keys)), d.score/deleteScore/1000+1
+	changed, stride := make([]bool, len(db.Keys)), d.score/deleteScore/sampledNames+1
 	for s := range db.index.all() {
 		switch k := db.Keys[s.key]; {
 		case s.revision <= d.After || !k.Deleted || k.HadLease || k.Revision > d.Last:
@@ -96,6 +97,7 @@ func usualPrefix(names []string) string {
 		return ""
 	}
 	slices.Sort(names)
+	// Leave out a tenth at each end. The names in between share whatever the outermost two share.
 	a, b, n := names[len(names)/10], names[len(names)-1-len(names)/10], 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {
 		n++

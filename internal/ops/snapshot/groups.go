@@ -59,6 +59,7 @@ func (db *DB) Resource(name string) (resource, prefix string) {
 	if len(short) == len(name) || end <= 0 {
 		return "", ""
 	}
+	// These have a second part, as in services/specs and example.com/widgets.
 	if first := short[:end]; first == "services" || strings.IndexByte(first, '.') >= 0 {
 		end += 1 + strings.IndexByte(short[end+1:], '/')
 	}
@@ -73,7 +74,7 @@ func folder(name string, from int) string {
 	if strings.IndexByte(name, '/') < 0 && name != compactorKey {
 		separators = ":.|_-"
 	}
-	from = min(max(from, 1), len(name))
+	from = min(max(from, 1), len(name)) // A leading separator does not end a folder.
 	if from < len(name) {
 		if i := strings.IndexAny(name[from:], separators); i >= 0 {
 			return name[:from+i+1]
@@ -234,7 +235,7 @@ func (db *DB) split(prefix string, most int, groupOf func(name string) string) (
 		}
 		g := folders[name]
 		if g == nil {
-			g = (&Group{Prefix: name})
+			g = &Group{Prefix: name}
 			if len(folders) == maxGroups {
 				return all, nil
 			}

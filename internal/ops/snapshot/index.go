@@ -44,7 +44,15 @@ type Record struct {
 	Deleted                           bool
 }
 
-const valueField = 5
+// The numbers of the protobuf fields of a record.
+const (
+	keyField      = 1
+	createdField  = 2
+	modifiedField = 3
+	versionField  = 4
+	valueField    = 5
+	leaseField    = 6
+)
 
 func parseRecord(e bolt.Entry) (r Record, valid bool) {
 	r.Revision, valid = parseRevision(e.Key)
@@ -55,17 +63,17 @@ func parseRecord(e bolt.Entry) (r Record, valid bool) {
 	r.Deleted = len(e.Key) > revisionBytes
 	valid = proto.Each(e.Value, func(f proto.Field) {
 		switch f.Number {
-		case 1:
+		case keyField:
 			r.Key = f.Bytes
-		case 2:
+		case createdField:
 			r.Created = f.Int
-		case 3:
+		case modifiedField:
 			modified = f.Int
-		case 4:
+		case versionField:
 			r.Version = f.Int
 		case valueField:
 			r.Value = f.Bytes
-		case 6:
+		case leaseField:
 			r.Lease = f.Int
 		}
 	})
@@ -74,7 +82,10 @@ func parseRecord(e bolt.Entry) (r Record, valid bool) {
 }
 
 // subRevision returns a valid entry's position in its transaction.
-func subRevision(e bolt.Entry) uint32 { return uint32(binary.BigEndian.Uint64(e.Key[9:])) }
+func subRevision(e bolt.Entry) uint32 {
+	const subAt = 9 // after the revision's number and "_"
+	return uint32(binary.BigEndian.Uint64(e.Key[subAt:]))
+}
 
 // row is a stored revision. Its number is relative to its run's.
 type row struct{ key, revision uint32 }
@@ -107,8 +118,14 @@ type sighting struct {
 	revision int64
 }
 
+const (
+	initialSlots   = 64 // It must be a power of two, because a hash is masked to find its slot.
+	nameChunkBytes = 64 << 10
+	keysPerChunk   = 1024
+)
+
 func newIndex() index {
-	return index{slots: make([]slot, 64), seed: maphash.MakeSeed(), names: &strings.Builder{}}
+	return index{slots: make([]slot, initialSlots), seed: maphash.MakeSeed(), names: &strings.Builder{}}
 }
 
 func (x *index) finish() {
@@ -134,7 +151,7 @@ func (x *index) all() iter.Seq2[sighting, *run] {
 // keyNamed returns a key, and adds it if it is new.
 func (db *DB) keyNamed(name []byte) *Key {
 	x := &db.index
-	if 3*len(db.Keys) > 2*len(x.slots) {
+	if 3*len(db.Keys) > 2*len(x.slots) { // The table stays at most two thirds full.
 		x.grow()
 		db.Keys = append(make([]*Key, 0, 2*len(x.slots)/3+1), db.Keys...) // append alone would leave more garbage.
 	}
@@ -147,10 +164,10 @@ func (db *DB) keyNamed(name []byte) *Key {
 	}
 	if x.names.Cap()-x.names.Len() < len(name) {
 		x.names.Reset()
-		x.names.Grow(max(len(name), 64<<10))
+		x.names.Grow(max(len(name), nameChunkBytes))
 	}
 	if len(x.spare) == 0 {
-		x.spare = make([]Key, 1024)
+		x.spare = make([]Key, keysPerChunk)
 	}
 	k := &x.spare[0]
 	x.names.Write(name)

@@ -83,7 +83,9 @@ func Verify(file io.ReaderAt, size int64) (Checksum, error) {
 		return Absent, nil
 	}
 	hash, stored := sha256.New(), make([]byte, sha256.Size)
-	if _, err := io.CopyBuffer(hash, io.NewSectionReader(file, 0, size-sha256.Size), make([]byte, 256<<10)); err != nil {
+	const bufferBytes = 256 << 10
+	content := io.NewSectionReader(file, 0, size-sha256.Size)
+	if _, err := io.CopyBuffer(hash, content, make([]byte, bufferBytes)); err != nil {
 		return Unchecked, err
 	}
 	if n, err := file.ReadAt(stored, size-sha256.Size); n < len(stored) {

@@ -67,7 +67,8 @@ func (db *DB) Latest(k *Key) object.Object {
 // Sample counts a key's writes since the last compaction, and decodes about ten that are evenly spaced, including the
 // first and the last.
 func (db *DB) Sample(k *Key) (sample []object.Object, writes int64) {
-	stride := int64(k.Revisions)/9 | 1 // An even one could miss one of two writers that take turns.
+	const intervals = 9
+	stride := int64(k.Revisions)/intervals | 1 // An even one could miss one of two writers that take turns.
 	for s, leaf := range db.index.all() {
 		if s.key != k.ID || s.revision <= db.CompactRevision {
 			continue
@@ -153,7 +154,7 @@ func (db *DB) Search(query string, most int) (found []*Key, count int) {
 	words, escaped := strings.Fields(strings.ToLower(query)), strings.Contains(query, `\`)
 	top := byScore(most, func(k *Key) int64 {
 		if k.Name == query {
-			return MaxBytes
+			return MaxBytes // No key can store more.
 		}
 		return k.StoredBytes
 	})

@@ -127,7 +127,7 @@ func (db *DB) readBuckets() (pages int64, err error) {
 		err = nil
 	}
 	if err == nil && whole && f.ProblemCount == 0 && !slices.Contains(names, keyBucket) {
-		if !slices.Contains(names, "members_removed") {
+		if !slices.Contains(names, "members_removed") { // With another of etcd's buckets, it is etcd's but damaged.
 			return 0, errNotEtcd
 		}
 		f.Report(msg.New("The bucket that holds the keys is missing."))
@@ -178,7 +178,7 @@ func (db *DB) isTorn() bool {
 	for _, r := range db.index.runs {
 		reached += int64(r.size)
 	}
-	return 10*reached < int64(len(db.Pages))*db.PageSize
+	return 10*reached < int64(len(db.Pages))*db.PageSize // less than a tenth
 }
 
 func (db *DB) reportEntry(e bolt.Entry) {

@@ -14,14 +14,19 @@ import (
 )
 
 // suggestedMaximum is the largest quota that etcd's documentation suggests.
-const suggestedMaximum = 8 << 30
+const suggestedMaximum = 8 * gibibyte
+
+const (
+	gibibyte         = 1 << 30
+	etcdDefaultQuota = 2 * gibibyte
+)
 
 // DefaultQuota returns the quota that a cluster has unless someone has changed it. A snapshot does not record it.
 func DefaultQuota(db *snapshot.DB) int64 {
 	if db.OpenShift {
 		return suggestedMaximum
 	}
-	return 2 << 30
+	return etcdDefaultQuota
 }
 
 // Report is the conclusions about a database.
@@ -124,7 +129,7 @@ func code(name string) string { return strings.ReplaceAll(object.Label(name), "`
 
 // Percent writes a share. It never rounds to none or all.
 func Percent(part, whole int64) string {
-	percent := (200*part + whole) / max(2*whole, 1)
+	percent := (200*part + whole) / max(2*whole, 1) // rounded to the nearest
 	switch {
 	case percent == 0 && part > 0:
 		return "<1%"
@@ -169,8 +174,12 @@ func (r *Report) findDamage() {
 	}
 }
 
+// nearlyFills reports whether a size is more than four fifths of a quota.
+func nearlyFills(size, quota int64) bool { return 5*size > 4*quota }
+
 func (r *Report) weighUrgency() {
 	size, quota := r.db.Space.Database, DefaultQuota(r.db)
+	farBelowQuota := 20*size < quota
 	switch share := Percent(size, quota); {
 	case r.db.HasAlarm("CORRUPT"):
 		r.ID, r.Finding = "corrupt-alarm", msg.New("The CORRUPT alarm was on, so this file may have the wrong data.")
@@ -191,14 +200,14 @@ func (r *Report) weighUrgency() {
 		}
 		r.Steps = slices.Insert(r.Steps, 0, first)
 	case size > quota:
-		r.Urgent = 5*size > 4*suggestedMaximum
+		r.Urgent = nearlyFills(size, suggestedMaximum)
 		r.Urgency = msg.New("This is more than the default quota of %d GiB, so compare it with your "+
 			"`--quota-backend-bytes`. etcd suggests at most 8 GiB.", quota>>30)
 	case 2*size > quota:
-		r.Urgent = 5*size > 4*quota
+		r.Urgent = nearlyFills(size, quota)
 		r.Urgency = msg.New("This is %s of the default quota of %d GiB. Unless you have raised it, etcd rejects writes "+
 			"at that size.", share, quota>>30)
-	case 20*size < quota && r.FreesSpace() && r.isCompacting() && r.Subject == nil && r.deletion.keys == 0:
+	case farBelowQuota && r.FreesSpace() && r.isCompacting() && r.Subject == nil && r.deletion.keys == 0:
 		r.Urgency = msg.New("This is %s of the default quota of %d GiB. Unless it keeps growing or your quota is much "+
 			"lower, you can leave it as it is.", share, quota>>30)
 	case r.ID != "empty":

@@ -75,8 +75,9 @@ func (r *Report) Verdict() msg.Text {
 
 // age uses the timestamps of the last objects that were written, because etcd stores none.
 func (r *Report) age() (msg.Text, State) {
+	const latestKeys = 20
 	var newest int64
-	for _, k := range r.db.Top(20, func(k *snapshot.Key) int64 {
+	for _, k := range r.db.Top(latestKeys, func(k *snapshot.Key) int64 {
 		if k.Deleted {
 			return 0
 		}
@@ -98,7 +99,7 @@ func Coverage(db *snapshot.DB) msg.Text {
 		return msg.New("The keys below were recovered from loose pages. Some may be missing, out of date or deleted.")
 	case db.Incomplete:
 		return msg.New("Below is what could be read. Some keys may be missing, out of date or deleted.")
-	case 20*db.FileBytes > 21*db.Space.Database:
+	case 20*db.FileBytes > 21*db.Space.Database: // The file is more than 5% larger.
 		return msg.New("The database is the first %s of this file. The rest is reserved for growth, and does not count "+
 			"toward the quota.", byteSize(db.Space.Database))
 	}
@@ -273,8 +274,9 @@ const helmPrefix = "sh.helm.release.v1."
 func countSecrets(db *snapshot.DB) (s secrets) {
 	for _, k := range db.Keys {
 		short := db.Short(k.Name)
+		hasUnknownRoot := short == k.Name
 		if !db.Kubernetes || !strings.HasPrefix(short, "secrets/") &&
-			(short != k.Name || !strings.Contains(short, "/secrets/")) {
+			(!hasUnknownRoot || !strings.Contains(short, "/secrets/")) {
 			continue
 		}
 		s.plainHistory = s.plainHistory || k.HasPlaintext

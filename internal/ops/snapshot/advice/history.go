@@ -38,8 +38,10 @@ func (r *Report) findHistory(history int64) {
 
 // explainHistory adds the steps that keep the history from coming back.
 func (r *Report) explainHistory(history int64) {
+	const minHotRevisions = 4
 	db := r.db
-	if top := db.Top(1, (*snapshot.Key).History); len(top) == 1 && 2*top[0].History() > history && top[0].Revisions > 3 {
+	top := db.Top(1, (*snapshot.Key).History)
+	if len(top) == 1 && 2*top[0].History() > history && top[0].Revisions >= minHotRevisions {
 		r.Subject = top[0]
 		r.explainHotKey(top[0])
 	}
@@ -65,9 +67,11 @@ func (r *Report) explainHistory(history int64) {
 // isCompacting reports whether the API server's compactor looks healthy. It writes its key, and then compacts up to
 // its previous write. So the key has few revisions, and most of the history is not newer than the last of them.
 func (r *Report) isCompacting() bool {
+	const maxCompactorRevisions = 4
+	const maxIntervalsSince = 3 // the writes since its last run, in multiples of those in the interval before it
 	db, k := r.db, r.db.Compactor
-	return k != nil && db.CompactRevision > 0 && k.Revisions <= 4 &&
-		db.Revision-k.Revision <= 3*(k.Revision-db.CompactRevision)
+	return k != nil && db.CompactRevision > 0 && k.Revisions <= maxCompactorRevisions &&
+		db.Revision-k.Revision <= maxIntervalsSince*(k.Revision-db.CompactRevision)
 }
 
 func (r *Report) explainHotKey(k *snapshot.Key) {
@@ -84,8 +88,9 @@ func (r *Report) explainHotKey(k *snapshot.Key) {
 		sample, writes := r.db.Sample(k)
 		often := msg.New("`%s` has %s stored revisions.", code(name), grouped(int64(k.Revisions)))
 		if seconds := duration(sample); seconds > 0 {
+			const microsPerSecond = 1e6
 			often = msg.New("`%s` was written %s times in about %s.", code(name), grouped(writes),
-				timeSpan(seconds*1e6))
+				timeSpan(seconds*microsPerSecond))
 		}
 		writer := msg.New("Find its writer and slow it down if you can, or the history will come back.")
 		if manager := usualManager(sample); manager != "" {
@@ -99,7 +104,7 @@ func (r *Report) explainHotKey(k *snapshot.Key) {
 // duration returns the seconds between the first and the last of some writes, or 0 if their timestamps cannot be
 // trusted. Not every write updates the time in managedFields, so most of them must have.
 func duration(writes []object.Object) int64 {
-	const longest = 10 * 365 * 24 * 3600
+	const longest = 10 * 365 * 24 * 3600 // ten years
 	advances := 0
 	for i, o := range writes {
 		if o.ManagedAt <= 0 || i > 0 && o.ManagedAt < writes[i-1].ManagedAt {

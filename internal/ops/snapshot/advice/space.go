@@ -65,7 +65,7 @@ func (r *Report) findLargestPart() {
 		r.step(msg.New("Defragment each member, which would shrink the file to about %s. etcd reuses free pages, "+
 			"so this only lasts if whatever filled them has stopped.", byteSize(defragmented)))
 		r.Recipe = &runbook.Defragment
-	case 4*old < db.Total.LiveKeys && 4*s.History < history:
+	case 4*old < db.Total.LiveKeys && 4*s.History < history: // Old values are too few to explain the space.
 		r.ID, r.Finding = "sparse-pages", msg.New("Most of this database is pages that are only partly filled.")
 		r.shrink()
 	default:
@@ -84,7 +84,11 @@ func (r *Report) shrink() {
 
 // warnOfLeases adds a step if a client seems to leak them. A key has at most one.
 func (r *Report) warnOfLeases() {
-	if db := r.db; db.Leases >= 1000 && db.Leases > 2*db.KeysWithLease && 10*db.LeaseBytes > db.Space.Database {
+	const minLeaked = 1000
+	db := r.db
+	mostlyUnused := db.Leases > 2*db.KeysWithLease
+	overATenth := 10*db.LeaseBytes > db.Space.Database
+	if db.Leases >= minLeaked && mostlyUnused && overATenth {
 		r.step(msg.New("At least %s leases have no key, and compaction does not remove leases. Look for a client that "+
 			"grants one for every request, and have it reuse or revoke them, or shorten their TTL.",
 			grouped(db.Leases-db.KeysWithLease)))
@@ -103,13 +107,16 @@ func (r *Report) mostCurrent(prefix string) (all, top snapshot.Group) {
 	return all, top
 }
 
+// hasAFifth reports whether a part has at least a fifth of the current data.
+func hasAFifth(part, all snapshot.Group) bool { return 5*part.Current >= all.Current }
+
 // narrow follows a prefix down for as long as one part has most of its current data.
 func (r *Report) narrow(all, top snapshot.Group) snapshot.Group {
 	const maxDepth = 8
-	if 5*top.Current < all.Current && len(all.Prefix) > 1 {
+	if !hasAFifth(top, all) && len(all.Prefix) > 1 {
 		return all
 	}
-	for depth := 0; depth < maxDepth && top.Only == nil && 5*top.Current >= all.Current; depth++ {
+	for depth := 0; depth < maxDepth && top.Only == nil && hasAFifth(top, all); depth++ {
 		whole, part := r.mostCurrent(top.Prefix)
 		if 5*part.Current < 4*whole.Current {
 			return whole
@@ -129,7 +136,7 @@ func (r *Report) findCurrentData() {
 		name = cmp.Or(map[string]string{"minions": "nodes", "services/specs": "services"}[resource], path.Base(resource))
 	}
 	r.ID = "current-data"
-	if 5*top.Current < all.Current {
+	if !hasAFifth(top, all) {
 		r.Finding = msg.New("This database is mostly current data, and no one part stands out.")
 	} else {
 		r.Finding = msg.New("This database is mostly current data, and %s of that is in `%s`.",

@@ -82,9 +82,10 @@ func Show(r snapshot.Record, reveal bool) Value {
 }
 
 func (v *Value) block(name, value string) {
-	most, format := 200_000, object.EscapeText
+	const maxTextBytes, maxBinaryBytes = 200_000, 1000
+	most, format := maxTextBytes, object.EscapeText
 	if !object.IsText(value) {
-		most, format = 1000, func(s string) string { return hex.Dump([]byte(s)) }
+		most, format = maxBinaryBytes, func(s string) string { return hex.Dump([]byte(s)) }
 	}
 	shown := format(value[:min(len(value), most)])
 	if len(value) > most {

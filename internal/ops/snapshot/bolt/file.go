@@ -22,6 +22,21 @@ const (
 	minPageSize = 256
 	maxPageSize = 16 << 20
 	noFreelist  = math.MaxUint64
+
+	formatVersion = 2
+	metaPages     = 2 // at the start of the file
+	pageIDBytes   = 8
+)
+
+// The offsets of a meta page's fields, counted from the end of its header. The magic number comes first.
+const (
+	metaVersionAt     = 4
+	metaPageSizeAt    = 8
+	metaRootAt        = 16
+	metaFreelistAt    = 32
+	metaPagesAt       = 40
+	metaTransactionAt = 48
+	metaChecksumAt    = 56 // It covers everything before it.
 )
 
 var order = binary.LittleEndian
@@ -71,14 +86,22 @@ func readMeta(source io.ReaderAt, offset int64) (m meta, valid bool, err error) 
 		return m, false, err
 	}
 	b, sum := page[headerBytes:], fnv.New64a()
-	_, _ = sum.Write(b[:56]) // A hash never fails.
+	_, _ = sum.Write(b[:metaChecksumAt]) // A hash never fails.
 	if order.Uint32(b) != magic {
 		return m, false, nil
 	}
-	m = meta{int64(order.Uint32(b[8:])), order.Uint64(b[16:]), order.Uint64(b[32:]), order.Uint64(b[40:]),
-		order.Uint64(b[48:])}
-	return m, order.Uint32(b[4:]) == 2 && order.Uint64(b[56:]) == sum.Sum64() && m.pageSize >= minPageSize &&
-		m.pageSize <= maxPageSize && m.pages >= 2 && m.pages <= math.MaxUint32, nil
+
+	m = meta{
+		pageSize:    int64(order.Uint32(b[metaPageSizeAt:])),
+		root:        order.Uint64(b[metaRootAt:]),
+		freelist:    order.Uint64(b[metaFreelistAt:]),
+		pages:       order.Uint64(b[metaPagesAt:]),
+		transaction: order.Uint64(b[metaTransactionAt:]),
+	}
+	intact := order.Uint32(b[metaVersionAt:]) == formatVersion && order.Uint64(b[metaChecksumAt:]) == sum.Sum64()
+	plausible := m.pageSize >= minPageSize && m.pageSize <= maxPageSize &&
+		m.pages >= metaPages && m.pages <= math.MaxUint32
+	return m, intact && plausible, nil
 }
 
 // Open reads the meta pages of a file.
@@ -90,6 +113,7 @@ func Open(source io.ReaderAt, size int64) (*File, error) {
 		second, secondValid, err = readMeta(source, m.pageSize)
 		secondValid = secondValid && second.pageSize == m.pageSize
 	}
+	// Without the first meta page the page size is unknown, so look for the second one at each possible size.
 	for at := int64(minPageSize); !firstValid && !secondValid && err == nil && at <= min(size, maxPageSize); at *= 2 {
 		second, secondValid, err = readMeta(source, at)
 		secondValid = secondValid && second.pageSize == at
@@ -110,7 +134,7 @@ func Open(source io.ReaderAt, size int64) (*File, error) {
 	}
 	f.PageSize, f.Pages, f.Transaction, f.freelist = m.pageSize, int64(m.pages), m.transaction, m.freelist
 	f.Root, f.Uses = Bucket{root: m.root}, make([]Use, min(f.Pages, size/m.pageSize))
-	for i, valid := range []bool{firstValid, secondValid}[:min(2, len(f.Uses))] {
+	for i, valid := range []bool{firstValid, secondValid}[:min(metaPages, len(f.Uses))] {
 		f.Uses[i] = Used
 		if !valid {
 			f.Uses[i] = Damaged
@@ -124,11 +148,12 @@ func Open(source io.ReaderAt, size int64) (*File, error) {
 
 // guessPageSize returns the size at which a leaf near the start of the file has its own number, or 0.
 func guessPageSize(source io.ReaderAt, size int64) int64 {
-	start := make([]byte, min(size, 1<<20))
+	const maxSearchedBytes = 1 << 20
+	start := make([]byte, min(size, maxSearchedBytes))
 	n, _ := source.ReadAt(start, 0) // What could not be read gives no evidence.
-	for at := 2 * minPageSize; at+headerBytes <= n; at += minPageSize {
+	for at := metaPages * minPageSize; at+headerBytes <= n; at += minPageSize {
 		h := headerOf(start[at:])
-		if h.id >= 2 && h.flags == leafFlag && uint64(at)%h.id == 0 {
+		if h.id >= metaPages && h.flags == leafFlag && uint64(at)%h.id == 0 {
 			if guess := uint64(at) / h.id; guess >= minPageSize && bits.OnesCount64(guess) == 1 {
 				return int64(guess)
 			}
@@ -190,16 +215,16 @@ func (f *File) CheckFreelist() error {
 		return err
 	}
 	count, list := uint64(n.count), n.data[headerBytes:]
-	if count == math.MaxUint16 {
-		count, list = order.Uint64(list), list[8:]
+	if count == math.MaxUint16 { // The count does not fit in the header, so it takes the place of the first ID.
+		count, list = order.Uint64(list), list[pageIDBytes:]
 	}
-	if n.flags != freelistFlag || count > uint64(len(list)/8) {
+	if n.flags != freelistFlag || count > uint64(len(list)/pageIDBytes) {
 		f.reject(n, msg.New("Page %d should list the free pages, but does not.", n.id))
 		return nil
 	}
 	listed := make([]bool, len(f.Uses))
 	for i := range count {
-		switch id := order.Uint64(list[8*i:]); {
+		switch id := order.Uint64(list[pageIDBytes*i:]); {
 		case id >= uint64(len(listed)):
 		case listed[id] || f.Uses[id] != Free:
 			f.Report(msg.New("Page %d is listed as free, but is in use or listed twice.", id))
@@ -207,6 +232,7 @@ func (f *File) CheckFreelist() error {
 			listed[id] = true
 		}
 	}
+	// In a damaged or truncated file, a page may be in use although no walk has reached it.
 	for id := 0; id < len(listed) && f.ProblemCount == 0 && int64(len(listed)) == f.Pages; id++ {
 		if f.Uses[id] == Free && !listed[id] {
 			f.Report(msg.New("Page %d is neither in use nor listed as free.", id))

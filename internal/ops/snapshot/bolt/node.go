@@ -13,6 +13,20 @@ const (
 	maxNodeBytes = 256 << 20
 
 	branchFlag, leafFlag, freelistFlag = 0x01, 0x02, 0x10
+
+	bucketEntryFlag = 0x01 // in the flags of a leaf's element
+)
+
+// The offsets of the fields in a page's header, after the page's ID.
+const headerFlagsAt, headerCountAt, headerOverflowAt = 8, 10, 12
+
+// The offsets of the fields in an element. In a branch it has the key's position, the key's size and the child's page.
+// In a leaf it has flags, the key's position, the key's size and the value's size.
+const (
+	keySizeAt       = 4 // counted from the key's position
+	branchChildAt   = 8
+	leafKeyAt       = 4
+	leafValueSizeAt = 12
 )
 
 type header struct {
@@ -23,7 +37,12 @@ type header struct {
 }
 
 func headerOf(b []byte) header {
-	return header{order.Uint64(b), order.Uint16(b[8:]), int(order.Uint16(b[10:])), int64(order.Uint32(b[12:])) + 1}
+	return header{
+		id:    order.Uint64(b),
+		flags: order.Uint16(b[headerFlagsAt:]),
+		count: int(order.Uint16(b[headerCountAt:])),
+		span:  int64(order.Uint32(b[headerOverflowAt:])) + 1,
+	}
 }
 
 // Node is a node of a tree. Its bytes are valid until the File reads again.
@@ -51,17 +70,18 @@ func (n *Node) extent(i int) (start, middle, end int64) {
 	at := headerBytes + i*elementBytes
 	e := n.data[at : at+elementBytes]
 	if n.flags == leafFlag {
-		e, end = e[4:], int64(order.Uint32(e[12:]))
+		e, end = e[leafKeyAt:], int64(order.Uint32(e[leafValueSizeAt:]))
 	}
 	start = int64(at) + int64(order.Uint32(e))
-	middle = start + int64(order.Uint32(e[4:]))
+	middle = start + int64(order.Uint32(e[keySizeAt:]))
 	return start, middle, middle + end
 }
 
 // Entry returns an entry of a leaf.
 func (n *Node) Entry(i int) Entry {
 	start, middle, end := n.extent(i)
-	return Entry{n.data[start:middle], n.data[middle:end], n.Offset + start, n.data[headerBytes+i*elementBytes]&1 != 0}
+	isBucket := n.data[headerBytes+i*elementBytes]&bucketEntryFlag != 0
+	return Entry{n.data[start:middle], n.data[middle:end], n.Offset + start, isBucket}
 }
 
 func (n *Node) key(i int) []byte {
@@ -69,7 +89,9 @@ func (n *Node) key(i int) []byte {
 	return n.data[start:end]
 }
 
-func (n *Node) child(i int) uint64 { return order.Uint64(n.data[headerBytes+i*elementBytes+8:]) }
+func (n *Node) child(i int) uint64 {
+	return order.Uint64(n.data[headerBytes+i*elementBytes+branchChildAt:])
+}
 
 // used returns how many of the node's bytes are filled, or 0 if it is not a well-formed branch or leaf. bbolt writes
 // entries back to back. Checking that exposes a wrong count, and keeps the work in proportion to the file's size.
@@ -92,7 +114,7 @@ func (n *Node) used() int64 {
 func (n *Node) isSorted(low, high []byte) bool {
 	for i := range n.count {
 		key := n.key(i)
-		if c := bytes.Compare(low, key); c > 0 || c == 0 && i > 0 {
+		if c := bytes.Compare(low, key); c > 0 || c == 0 && i > 0 { // Only the first key may equal the bound.
 			return false
 		}
 		low = key
@@ -109,13 +131,14 @@ func (n *Node) overreaches() bool {
 	} else if n.count > 0 {
 		_, _, end = n.extent(n.count - 1)
 	}
-	return n.span > end/n.Size()+2
+	const extraPages = 2 // one that is partly filled, and the one too many
+	return n.span > end/n.Size()+extraPages
 }
 
 // claim reads the node at a page and marks its pages as used. A node without data is damaged or cut off.
 func (f *File) claim(id uint64, ahead func() int64) (Node, error) {
 	switch {
-	case id < 2 || id >= uint64(f.Pages):
+	case id < metaPages || id >= uint64(f.Pages):
 		f.Report(msg.New("The tree points to page %d, which cannot be part of it.", id))
 		return Node{}, nil
 	case id >= uint64(len(f.Uses)): // The caller knows that the file is truncated.

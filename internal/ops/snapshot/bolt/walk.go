@@ -24,7 +24,7 @@ func (f *File) Bucket(e Entry) Bucket {
 	if e.IsBucket && len(e.Value) >= prefix && order.Uint64(e.Value) != 0 {
 		return Bucket{root: order.Uint64(e.Value)}
 	}
-	if e.IsBucket && len(e.Value) >= prefix+headerBytes {
+	if e.IsBucket && len(e.Value) >= prefix+headerBytes { // Without a root page, the leaf follows in the value.
 		n := Node{headerOf(e.Value[prefix:]), bytes.Clone(e.Value[prefix:]), e.Offset + int64(len(e.Key)) + prefix}
 		if n.flags == leafFlag && n.used() > 0 && n.isSorted(nil, nil) {
 			return Bucket{inline: n}
@@ -81,7 +81,7 @@ func (f *File) Walk(b Bucket, visit func(*Node) error) (connected bool, err erro
 			switch used := n.used(); {
 			case n.data == nil:
 				lost++
-			case used == 0, n.count == 0 && p.parent != nil:
+			case used == 0, n.count == 0 && p.parent != nil: // Only a root may be empty.
 				lost++
 				f.reject(n, msg.New("Page %d has a damaged entry.", n.id))
 			case !n.isSorted(low, high):
@@ -96,6 +96,7 @@ func (f *File) Walk(b Bucket, visit func(*Node) error) (connected bool, err erro
 				}
 			}
 		}
+		// If the readable nodes of this level are all leaves, so are the lost ones, and they hide no other nodes.
 		connected = connected && (lost == 0 || branches == nil && lost < len(level))
 		level = children(branches)
 	}
@@ -135,7 +136,7 @@ func (f *File) reach(wanted []pointer) int64 {
 // of leaves, which cannot be told from the ones that were in use.
 func (f *File) Salvage(visit func(*Node) error) error {
 	var candidate header // the last page that had its own number
-	for id := int64(2); id < int64(len(f.Uses)); id++ {
+	for id := int64(metaPages); id < int64(len(f.Uses)); id++ {
 		if f.Uses[id] != Free {
 			candidate = header{}
 			continue

@@ -39,13 +39,14 @@ const (
 
 // Of returns the type of a file that starts with head.
 func Of(head []byte) Type {
+	const boltMagicAt, tarMagicAt = 16, 257
 	at := func(offset int, mark string) bool {
 		return len(head) > offset && bytes.HasPrefix(head[offset:], []byte(mark))
 	}
 	switch {
-	case at(16, "\xed\xda\x0c\xed"):
+	case at(boltMagicAt, "\xed\xda\x0c\xed"):
 		return Bolt
-	case at(16, "\xed\x0c\xda\xed"):
+	case at(boltMagicAt, "\xed\x0c\xda\xed"):
 		return BigEndianBolt
 	case at(0, "SQLite format 3\x00"), at(0, "\x37\x7f\x06\x82"), at(0, "\x37\x7f\x06\x83"):
 		return SQLite
@@ -53,14 +54,14 @@ func Of(head []byte) Type {
 		return Gzip
 	case at(0, "PK\x03\x04"):
 		return Zip
-	case at(257, "ustar"):
+	case at(tarMagicAt, "ustar"):
 		return Tar
 	case at(0, "\x28\xb5\x2f\xfd"), at(0, "\xfd7zXZ\x00"), at(0, "BZh") && at(4, "1AY&SY"):
 		return OtherArchive
 	case at(1, "\x00\x00\x00\x00\x00\x00") && at(8, "\x08\x04"): // a short record with a checksum
 		return WAL
 	case at(0, "\x08"): // a checksum, followed by the snapshot
-		if _, n := binary.Uvarint(head[1:]); n > 0 && n <= 5 && at(1+n, "\x12") {
+		if _, n := binary.Uvarint(head[1:]); n > 0 && n <= binary.MaxVarintLen32 && at(1+n, "\x12") {
 			return RaftSnapshot
 		}
 	}
@@ -103,6 +104,7 @@ func hasBoltBlock(tar []byte) bool {
 // reader would need the end of the archive.
 func unpacked(head []byte) []byte {
 	const gzipHeader, zipHeader, hasExtra, hasName, hasComment = 10, 30, 4, 8, 16
+	const gzipFlagsAt, zipMethodAt, zipNameSizeAt, zipExtraSizeAt = 3, 8, 26, 28
 	number := func(at int) int { return int(binary.LittleEndian.Uint16(head[at:])) }
 	var packed []byte
 	switch t := Of(head); {
@@ -110,17 +112,17 @@ func unpacked(head []byte) []byte {
 		return head
 	case t == Gzip:
 		packed = head[gzipHeader:]
-		if head[3]&hasExtra != 0 {
+		if head[gzipFlagsAt]&hasExtra != 0 {
 			packed = packed[min(2+number(gzipHeader), len(packed)):]
 		}
 		for _, field := range []byte{hasName, hasComment} {
-			if head[3]&field != 0 {
+			if head[gzipFlagsAt]&field != 0 {
 				_, packed, _ = bytes.Cut(packed, []byte{0})
 			}
 		}
 	case t == Zip:
-		packed = head[min(zipHeader+number(26)+number(28), len(head)):]
-		if number(8) == 0 { // It is stored as it is.
+		packed = head[min(zipHeader+number(zipNameSizeAt)+number(zipExtraSizeAt), len(head)):]
+		if number(zipMethodAt) == 0 { // It is stored as it is.
 			return unpacked(packed) // After a directory, that is the next entry.
 		}
 	default:

@@ -47,6 +47,9 @@ const (
 	encryptedPrefix = "k8s:enc:"
 	protobufPrefix  = "k8s\x00"
 	maxPairs        = 500
+
+	maxProviderEnd = 32 // how far into an encrypted value its provider's name is looked for
+	maxManagers    = 64 // that are read from JSON
 )
 
 // IsEncrypted reports whether Kubernetes has encrypted a value.
@@ -72,7 +75,7 @@ func Decode(key string, value []byte) Object {
 	var o Object
 	switch envelope, isProtobuf := bytes.CutPrefix(value, []byte(protobufPrefix)); {
 	case IsEncrypted(value):
-		provider, _, _ := bytes.Cut(value[len(encryptedPrefix):min(len(value), 32)], []byte(":"))
+		provider, _, _ := bytes.Cut(value[len(encryptedPrefix):min(len(value), maxProviderEnd)], []byte(":"))
 		return Object{Format: Encrypted, Provider: string(provider)}
 	case isProtobuf && proto.Each(envelope, func(proto.Field) {}):
 		o.readProtobuf(envelope)
@@ -91,7 +94,7 @@ func (o *Object) readText(value []byte) {
 	var parsed struct {
 		APIVersion, Kind string
 		Metadata         struct {
-			ManagedFields [64]struct{ Manager, Time string }
+			ManagedFields [maxManagers]struct{ Manager, Time string }
 		}
 	}
 	_ = json.Unmarshal(value, &parsed) // Other programs' JSON has other fields.
@@ -114,18 +117,44 @@ func (o *Object) add(list *[]Pair, name, value string) {
 	}
 }
 
-// readProtobuf reads a runtime.Unknown. The field numbers are those of Kubernetes' generated.proto files.
+// The field numbers of Kubernetes' generated.proto files, by message.
+const (
+	unknownTypeMeta, unknownRaw             = 1, 2
+	typeAPIVersion, typeKind                = 1, 2
+	objectMetadata, objectData              = 1, 2
+	secretType, configMapBinaryData         = 3, 3
+	entryKey, entryValue                    = 1, 2
+	timeSeconds                             = 1
+	ownerKind, ownerName                    = 1, 3
+	managedFieldsManager, managedFieldsTime = 1, 4
+)
+
+// The field numbers of an object's metadata.
+const (
+	metaName          = 1
+	metaNamespace     = 3
+	metaUID           = 5
+	metaCreated       = 8
+	metaDeleted       = 9
+	metaLabels        = 11
+	metaAnnotations   = 12
+	metaOwners        = 13
+	metaFinalizers    = 14
+	metaManagedFields = 17
+)
+
+// readProtobuf reads a runtime.Unknown.
 func (o *Object) readProtobuf(envelope []byte) {
-	typeMeta := proto.Get(envelope, 1).Bytes
-	o.Format, o.APIVersion, o.Kind = Protobuf, proto.Text(typeMeta, 1), proto.Text(typeMeta, 2)
-	proto.Each(proto.Get(envelope, 2).Bytes, func(f proto.Field) {
+	typeMeta := proto.Get(envelope, unknownTypeMeta).Bytes
+	o.Format, o.APIVersion, o.Kind = Protobuf, proto.Text(typeMeta, typeAPIVersion), proto.Text(typeMeta, typeKind)
+	proto.Each(proto.Get(envelope, unknownRaw).Bytes, func(f proto.Field) {
 		switch {
-		case f.Number == 1:
+		case f.Number == objectMetadata:
 			o.readMetadata(f.Bytes)
-		case o.Kind == "Secret" && f.Number == 3:
+		case o.Kind == "Secret" && f.Number == secretType:
 			o.add(&o.Metadata, "type", string(f.Bytes))
-		case o.hasData() && (f.Number == 2 || f.Number == 3):
-			o.add(&o.Data, proto.Text(f.Bytes, 1), proto.Text(f.Bytes, 2))
+		case o.hasData() && (f.Number == objectData || f.Number == configMapBinaryData):
+			o.add(&o.Data, proto.Text(f.Bytes, entryKey), proto.Text(f.Bytes, entryValue))
 		}
 	})
 }
@@ -135,26 +164,27 @@ func (o *Object) hasData() bool {
 	return o.APIVersion == "v1" && (o.Kind == "Secret" || o.Kind == "ConfigMap")
 }
 
-var metadataNames = map[int]string{1: "name", 3: "namespace", 5: "uid", 8: "creationTimestamp",
-	9: "deletionTimestamp", 14: "finalizer"}
+var metadataNames = map[int]string{metaName: "name", metaNamespace: "namespace", metaUID: "uid",
+	metaCreated: "creationTimestamp", metaDeleted: "deletionTimestamp", metaFinalizers: "finalizer"}
 
 func (o *Object) readMetadata(metadata []byte) {
 	proto.Each(metadata, func(f proto.Field) {
 		switch f.Number {
-		case 1, 3, 5, 14:
+		case metaName, metaNamespace, metaUID, metaFinalizers:
 			o.add(&o.Metadata, metadataNames[f.Number], string(f.Bytes))
-		case 8, 9:
-			if seconds := proto.Get(f.Bytes, 1).Int; seconds != 0 {
+		case metaCreated, metaDeleted:
+			if seconds := proto.Get(f.Bytes, timeSeconds).Int; seconds != 0 {
 				o.add(&o.Metadata, metadataNames[f.Number], time.Unix(seconds, 0).UTC().Format(time.RFC3339))
 			}
-		case 11:
-			o.add(&o.Labels, proto.Text(f.Bytes, 1), proto.Text(f.Bytes, 2))
-		case 12:
-			o.add(&o.Annotations, proto.Text(f.Bytes, 1), proto.Text(f.Bytes, 2))
-		case 13:
-			o.add(&o.Metadata, "owner", proto.Text(f.Bytes, 1)+"/"+proto.Text(f.Bytes, 3))
-		case 17:
-			o.addManager(proto.Text(f.Bytes, 1), proto.Get(proto.Get(f.Bytes, 4).Bytes, 1).Int)
+		case metaLabels:
+			o.add(&o.Labels, proto.Text(f.Bytes, entryKey), proto.Text(f.Bytes, entryValue))
+		case metaAnnotations:
+			o.add(&o.Annotations, proto.Text(f.Bytes, entryKey), proto.Text(f.Bytes, entryValue))
+		case metaOwners:
+			o.add(&o.Metadata, "owner", proto.Text(f.Bytes, ownerKind)+"/"+proto.Text(f.Bytes, ownerName))
+		case metaManagedFields:
+			at := proto.Get(f.Bytes, managedFieldsTime).Bytes
+			o.addManager(proto.Text(f.Bytes, managedFieldsManager), proto.Get(at, timeSeconds).Int)
 		}
 	})
 }
