@@ -113,7 +113,7 @@ func (l *Line) String() string {
 	}
 	row := &rows[l.Kind]
 	logger := ""
-	if strings.HasPrefix(row.caller, "v3@") {
+	if strings.HasPrefix(row.caller, "v3@") { // The caller is in the Raft library.
 		logger = `"logger":"raft",`
 	}
 	return `{"level":"` + row.level.String() + `","ts":"` + Timestamp(l.At) + `",` + logger + `"caller":"` + l.caller() +
@@ -138,7 +138,8 @@ func Quote(s string) string {
 // Timestamp returns an instant as etcd logs it. A run begins at midnight UTC on January 1, 2026.
 func Timestamp(at sim.Time) string {
 	const day = 24 * sim.Hour
-	return fmt.Sprintf("2026-01-%02dT%02d:%02d:%02d.%06dZ", int64(min(1+at/day, 31)), int64(at%day/sim.Hour),
+	const lastDay = 31 // A longer run stays on January 31.
+	return fmt.Sprintf("2026-01-%02dT%02d:%02d:%02d.%06dZ", int64(min(1+at/day, lastDay)), int64(at%day/sim.Hour),
 		int64(at%sim.Hour/sim.Minute), int64(at%sim.Minute/sim.Second), int64(at%sim.Second))
 }
 
@@ -193,7 +194,7 @@ func (s *Sampler) Add(list *[]Line, at sim.Time, kind Kind) *Line {
 		*s = Sampler{second: second}
 	}
 	s.counts[kind]++
-	if s.counts[kind] == 2*first {
+	if s.counts[kind] == 2*first { // Going back to the limit lets this line through, and every 100th after it.
 		s.counts[kind] = first
 	}
 	if s.counts[kind] > first {

@@ -16,7 +16,7 @@ import (
 // Most is how many controls a script may declare.
 const Most = 20
 
-const valuesMost = 100
+const minValues, valuesMost = 2, 100
 
 // Control is a slider or a choice.
 type Control struct {
@@ -51,8 +51,9 @@ func Parse(line string) (v Control, ok bool) {
 	word, rest := firstWord(line)
 	name, rest := firstWord(rest)
 	colon := strings.LastIndex(rest, ": ")
-	if word != "slider" && word != "choice" ||
-		colon < 1 || len(name) < 2 || name[0] != '$' || nameLength(name[1:]) != len(name)-1 {
+	isVariable := len(name) >= 2 && name[0] == '$' && nameLength(name[1:]) == len(name)-1
+	hasLabel := colon >= 1
+	if word != "slider" && word != "choice" || !hasLabel || !isVariable {
 		return v, false
 	}
 	v.Slider, v.Name, v.Label = word == "slider", name[1:], strings.TrimSpace(rest[:colon])
@@ -76,6 +77,7 @@ func Parse(line string) (v Control, ok bool) {
 			v.Values = append(v.Values, word)
 			continue
 		}
+		// A range stops at one value too many, which is enough to reject it below.
 		for ; from <= to && len(v.Values) <= valuesMost; from++ {
 			v.Values = append(v.Values, strconv.Itoa(from))
 		}
@@ -85,7 +87,7 @@ func Parse(line string) (v Control, ok bool) {
 		v.Values[i], v.Names = value, append(v.Names, cmp.Or(name, value))
 	}
 	v.Chosen = v.Initial
-	return v, len(v.Values) >= 2 && len(v.Values) <= valuesMost && v.Initial < len(v.Values)
+	return v, len(v.Values) >= minValues && len(v.Values) <= valuesMost && v.Initial < len(v.Values)
 }
 
 // nameLength returns the length of the variable name that a text begins with.

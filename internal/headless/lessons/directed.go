@@ -61,6 +61,8 @@ const (
 	stepMost     = 150
 	resultMost   = 230
 	realMost     = 280
+
+	translationDivisor = 5 // of a limit, for the extra length of a translation
 )
 
 // checkDirectedProse demands that a directed lesson or a drill has all its texts, and that they fit on the page.
@@ -86,7 +88,7 @@ func (l *Lesson) checkDirectedProse(p *lesson.Prose, english bool, say func(form
 		{"text of the challenge", challenge, resultMost},
 	} {
 		if !english {
-			c.most += c.most / 5
+			c.most += c.most / translationDivisor
 		}
 		for _, text := range c.texts {
 			if n := len([]rune(text)); n == 0 || n > c.most {

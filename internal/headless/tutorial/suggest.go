@@ -62,6 +62,7 @@ func (s *Session) currentValue(kind string, at plan.Blank) string {
 		return "snapshot.db"
 	case kind == "directory" && strings.Contains(at.Before+at.After, "restore"):
 		return "/var/lib/etcd-restored"
+	// "ctl" and "utl" stand for etcdctl and etcdutl.
 	case kind == "directory" && !strings.Contains(at.Before, "ctl") && !strings.Contains(at.Before, "utl"):
 		return "data.etcd"
 	case len(members) == 0:
@@ -104,28 +105,38 @@ func (s *Session) address(at plan.Blank, hostOnly bool) string {
 	return urls[0]
 }
 
+// How well a member fits a blank, from worst to best.
+const (
+	fitsNever = iota // It cannot take over as the leader.
+	fitsAsLeader
+	fitsAsFollower
+	fitsAsDown
+	fitsAsLearner
+	fitsByPeerURL
+)
+
 // suggestMember prefers a learner for promote, a member that is down for remove, and otherwise the last follower.
 func (s *Session) suggestMember(command string) (id string, choices []Choice) {
 	best := -1
 	for _, m := range s.members() {
 		name := cmp.Or(m.name, m.peerURL)
-		label, score := msg.New("%s, a follower", name), 2
+		label, score := msg.New("%s, a follower", name), fitsAsFollower
 		switch {
 		case m.learner:
-			label, score = msg.New("%s, a learner", name), 4
+			label, score = msg.New("%s, a learner", name), fitsAsLearner
 			if strings.Contains(command, "move-leader") {
-				score = 0
+				score = fitsNever
 			}
 		case !m.up:
-			label, score = msg.New("%s, which is down", name), 3
+			label, score = msg.New("%s, which is down", name), fitsAsDown
 			if strings.Contains(command, "move-leader") {
-				score = 0
+				score = fitsNever
 			}
 		case m.leader:
-			label, score = msg.New("%s, the leader", name), 1
+			label, score = msg.New("%s, the leader", name), fitsAsLeader
 		}
 		if strings.Contains(command, m.peerURL) { // No other member could be updated to that.
-			score = 5
+			score = fitsByPeerURL
 		}
 		choices = append(choices, Choice{m.id, label})
 		if score >= best {

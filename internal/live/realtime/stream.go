@@ -126,7 +126,7 @@ func (s *Stream) pop() (d client.Delivery, ok bool) {
 		s.backlog[0] = client.Delivery{}
 		s.backlog = s.backlog[1:]
 	}
-	resumes := !ok && s.stalled != nil
+	resumes := !ok && s.stalled != nil // A stall ends only when the whole backlog has been read.
 	if resumes {
 		close(s.stalled)
 		s.stalled = nil

@@ -36,7 +36,7 @@ func FindToolchain(ctx context.Context, root string, warnings io.Writer) (Toolch
 	_, _ = fmt.Fprintf(warnings, "The simulator is not tested with %s, so it will be built with %s.\n",
 		installed.Version, newest)
 	tested, err := GetToolchain(ctx, root, newest)
-	if err == nil || ctx.Err() != nil {
+	if err == nil || ctx.Err() != nil { // A canceled build must not go on with the fallback.
 		return tested, err
 	}
 	_, _ = fmt.Fprintf(warnings, "Warning: %v\nUsing %s instead. The simulator will be larger and slower.\n",

@@ -78,7 +78,8 @@ func (e *exhibit) publish(files map[string][]byte) (string, error) {
 	}
 	files["gallery-"+e.ID+".svg"] = []byte(svg)
 	fragment, err := link.Encode(run)
-	return link.Playing(fragment, before.At-sim.Second/2), err
+	const leadIn = sim.Second / 2 // how long before the action the link starts to play
+	return link.Playing(fragment, before.At-leadIn), err
 }
 
 // topics group the scenarios by their names. Each goes to the first one that matches.

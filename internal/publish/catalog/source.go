@@ -111,6 +111,7 @@ func (s *goSource) visit(n ast.Node) bool {
 	if !takesMessage {
 		sig, takesMessage = s.wrappers[name[strings.LastIndexByte(name, '.')+1:]]
 	}
+	// A wrapper only passes its template on. Its callers have the messages.
 	if takesMessage && sig.at < len(call.Args) && types.ExprString(call.Args[sig.at]) != "template" {
 		position := s.positions.Position(call.Pos())
 		m, err := s.message(call, sig)

@@ -45,6 +45,7 @@ func (p *Page) checkForm() error {
 	if n := utf8.RuneCountInString(p.Description); n > maxDescription {
 		report(1, "the description has %d characters, and search engines show %d", n, maxDescription)
 	}
+	const sectionLevel = 2 // ##
 	level, lastSection := 1, ""
 	for _, n := range all[ast.Node](p.root) {
 		switch n := n.(type) {
@@ -53,7 +54,7 @@ func (p *Page) checkForm() error {
 				report(p.line(n), "headings start at ## and skip no level")
 			}
 			level = n.Level
-			if level == 2 {
+			if level == sectionLevel {
 				lastSection = p.plainText(n)
 			}
 		case *ast.RawHTML, *ast.HTMLBlock, *ast.Image, *ast.CodeBlock:

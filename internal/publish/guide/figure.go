@@ -50,9 +50,9 @@ func (p *Page) readFigures() error {
 }
 
 func (p *Page) readFigure(f fence) error {
-	allowed := []string{"id", "title", "view", "controls", "speed"}
-	if p != p.original {
-		allowed = allowed[:2]
+	allowed := []string{"id", "title"}
+	if p == p.original { // A translation takes the rest from the English figure.
+		allowed = append(allowed, "view", "controls", "speed")
 	}
 	options, err := p.readOptions(f, allowed...)
 	if err != nil {

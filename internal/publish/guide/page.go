@@ -105,7 +105,8 @@ func (g *Guide) readPage(e *edition, source string) (*Page, error) {
 
 // readFrontMatter returns the body, with blank lines in place of the front matter so that line numbers stay right.
 func (p *Page) readFrontMatter(text string) (body string, err error) {
-	head, body, found := strings.Cut(text, "\n---\n")
+	const closing = "\n---\n"
+	head, body, found := strings.Cut(text, closing)
 	if !found || !strings.HasPrefix(head, "---\n") {
 		return "", p.problem(1, "a page starts with front matter between two lines of ---")
 	}
@@ -116,7 +117,7 @@ func (p *Page) readFrontMatter(text string) (body string, err error) {
 		return "", p.problem(1, "the front matter needs a title and a description")
 	}
 	p.Short = cmp.Or(p.Short, p.Title)
-	return strings.Repeat("\n", strings.Count(head, "\n")+2) + body, nil
+	return strings.Repeat("\n", strings.Count(head+closing, "\n")) + body, nil
 }
 
 const (
@@ -128,7 +129,7 @@ const (
 // the estimate of its original.
 func (p *Page) Minutes() int {
 	seconds := p.original.Words()*60/wordsPerMinute + len(p.figures)*secondsPerFigure
-	return max(1, (seconds+30)/60)
+	return max(1, (seconds+30)/60) // rounded to the nearest minute
 }
 
 // Words counts the words of the prose and of the code blocks.

@@ -47,8 +47,9 @@ func Crash(t *testing.T, home string, students int, lasts time.Duration, kill, r
 	}
 	entered.Wait()
 
-	submit := func(third int) {
-		for i := third; i < students; i += 3 {
+	const beforeKill, whileDown, afterRestart, groups = 0, 1, 2, 3
+	submit := func(group int) {
+		for i := group; i < students; i += groups {
 			followers[i].submit(ctx)
 		}
 	}
@@ -67,15 +68,15 @@ func Crash(t *testing.T, home string, students int, lasts time.Duration, kill, r
 		}
 	})
 	<-halfway
-	submit(0)
+	submit(beforeKill)
 	select { // The worst moment is right after a receipt.
 	case <-firstReceipt:
 	case <-ctx.Done():
 	}
 	kill()
-	submit(1)
+	submit(whileDown)
 	restart()
-	submit(2)
+	submit(afterRestart)
 	finished.Wait()
 	if ctx.Err() != nil {
 		t.Fatal("some students never got all commands and receipts")
@@ -109,9 +110,11 @@ func Crash(t *testing.T, home string, students int, lasts time.Duration, kill, r
 // stayConnected keeps a page in a class until ctx ends, backing off between attempts as static/class.js does.
 func stayConnected(ctx context.Context, address, key string, connected func(context.Context, *websocket.Conn),
 	receive func([]byte)) {
+	const minPause, maxPause = 500 * time.Millisecond, 15 * time.Second
+	const maxMessageBytes = 4 << 20
 	for pause := time.Duration(0); ctx.Err() == nil; {
 		if conn, _, err := websocket.Dial(ctx, address, nil); err == nil {
-			conn.SetReadLimit(4 << 20)
+			conn.SetReadLimit(maxMessageBytes)
 			send(ctx, conn, class.Request{Kind: class.Enter, Key: key}, class.Delivery{})
 			connected(ctx, conn)
 			for _, data, err := conn.Read(ctx); err == nil; _, data, err = conn.Read(ctx) {
@@ -120,7 +123,7 @@ func stayConnected(ctx context.Context, address, key string, connected func(cont
 			}
 			_ = conn.CloseNow()
 		}
-		pause = min(15*time.Second, max(2*pause, 500*time.Millisecond))
+		pause = min(maxPause, max(2*pause, minPause))
 		select {
 		case <-ctx.Done():
 		case <-time.After(pause/2 + rand.N(pause/2)):

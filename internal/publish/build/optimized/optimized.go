@@ -26,6 +26,9 @@ import (
 // cacheEntries is how many binaries the cache keeps: enough for a few branches with each tested toolchain.
 const cacheEntries = 8
 
+// lockRetryInterval is how often a program tries again to lock the cache.
+const lockRetryInterval = 100 * time.Millisecond
+
 // ErrSourcesChanged means that a file was saved during the build, so the result was discarded.
 var ErrSourcesChanged = errors.New("the sources changed while the browser binary was being built; try again")
 
@@ -56,7 +59,7 @@ func BuildWith(ctx context.Context, toolchain build.Toolchain, out string) (err 
 	}
 	// With the lock, programs that start together wait for one build, and no entry is evicted while it is being read.
 	lock := flock.New(filepath.Join(cache, "lock"))
-	if _, err := lock.TryLockContext(ctx, 100*time.Millisecond); err != nil {
+	if _, err := lock.TryLockContext(ctx, lockRetryInterval); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, lock.Unlock()) }()
@@ -66,7 +69,7 @@ func BuildWith(ctx context.Context, toolchain build.Toolchain, out string) (err 
 		return err
 	}
 	entry := filepath.Join(cache, key)
-	err = os.Chtimes(entry, time.Now(), time.Now())
+	err = os.Chtimes(entry, time.Now(), time.Now()) // This marks the entry as recently used, if it exists.
 	if errors.Is(err, fs.ErrNotExist) {
 		err = addEntry(ctx, toolchain, entry)
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/publish/bundle"
 )
 
+// bestQuality is Brotli's highest level.
 const bestQuality = 11
 
 func main() {
