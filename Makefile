@@ -325,7 +325,7 @@ messages: ## extract the page's messages into static/*.po, and list the untransl
 	@$(GO) run ./internal/publish/catalog/update
 
 .PHONY: lessons
-lessons: ## check every lesson, and regenerate the lesson index and docs/coverage.md
+lessons: ## check every lesson, and regenerate the lesson index and the coverage table
 	@TIER=full $(GO) test -count=1 ./internal/headless/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 

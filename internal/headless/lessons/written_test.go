@@ -34,7 +34,7 @@ func written(t *testing.T, list []*Lesson) {
 	}
 	files := map[string]string{}
 	if tier.Full() { // The table counts what happens in every variation of a drill.
-		files["../../../docs/coverage.md"] = Table(list)
+		files["testdata/coverage.md"] = Table(list)
 	}
 	first, _ := filepath.Glob(dir + "/*/S1.txt")
 	for _, file := range first {

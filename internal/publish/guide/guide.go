@@ -29,6 +29,9 @@ type Guide struct {
 	Pages  []*Page // by language, and in reading order within each
 	Manual []*Page // its contents, and then the pages in that order
 
+	// unlisted pages are published beside the manual, but are in neither its navigation nor the search.
+	unlisted []*Page
+
 	module fs.FS
 	site   *layout.Site
 }
@@ -124,7 +127,7 @@ func (e *edition) first(k kind) *Page {
 	return nil
 }
 
-func (g *Guide) allPages() []*Page { return slices.Concat(g.Pages, g.Manual) }
+func (g *Guide) allPages() []*Page { return slices.Concat(g.Pages, g.Manual, g.unlisted) }
 
 // Addresses returns the URLs of all pages, relative to the site's root.
 func (g *Guide) Addresses() (list []string) {

@@ -143,6 +143,9 @@ func (f *frame) listParts(chapters []*Page) {
 
 func (f *frame) linkNeighbors(order []*Page) {
 	at := slices.Index(order, f.Page)
+	if at < 0 { // An unlisted page has no neighbors.
+		return
+	}
 	if at > 0 {
 		f.Previous = f.linkTo(order[at-1])
 	}

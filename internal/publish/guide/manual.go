@@ -20,9 +20,12 @@ const ManualDir = "docs"
 // manualContents lists the manual's pages under headings, each as "[Short title](file.md): Description."
 const manualContents = "README.md"
 
+// coverageSource is a table that the lessons' tests write. The site has it because its URL is promised.
+const coverageSource = "internal/headless/lessons/testdata/coverage.md"
+
 // loadManual reads the manual, if the module has one. It is only in English.
 func (g *Guide) loadManual(e *edition) error {
-	contents, err := g.readManualPage(e, manualContents)
+	contents, err := g.readManualPage(e, path.Join(ManualDir, manualContents))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	} else if err != nil {
@@ -37,7 +40,7 @@ func (g *Guide) loadManual(e *edition) error {
 		if len(links) != 1 {
 			return contents.problem(contents.line(item), "each item links to one page of the manual")
 		}
-		p, err := g.readManualPage(e, string(links[0].Destination))
+		p, err := g.readManualPage(e, path.Join(ManualDir, string(links[0].Destination)))
 		if err != nil {
 			return err
 		}
@@ -47,14 +50,28 @@ func (g *Guide) loadManual(e *edition) error {
 		}
 		g.Manual = append(g.Manual, p)
 	}
+	return g.loadCoverage(e)
+}
+
+// loadCoverage reads the lessons' coverage table, if the module has one.
+func (g *Guide) loadCoverage(e *edition) error {
+	p, err := g.readManualPage(e, coverageSource)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	p.Description = "Which lessons cover each topic and rule."
+	g.unlisted = append(g.unlisted, p)
 	return nil
 }
 
 var manualTitle = regexp.MustCompile(`(?m)^# (.+)$`)
 
-func (g *Guide) readManualPage(e *edition, name string) (*Page, error) {
-	p := &Page{Source: path.Join(ManualDir, name), kind: manual, edition: e}
-	p.Path = strings.TrimSuffix(p.Source, ".md") + ".html"
+// readManualPage reads a Markdown file from anywhere in the module as a page in the manual's directory on the site.
+func (g *Guide) readManualPage(e *edition, file string) (*Page, error) {
+	p := &Page{Source: file, kind: manual, edition: e}
+	p.Path = path.Join(ManualDir, strings.TrimSuffix(path.Base(file), ".md")+".html")
 	p.original = p
 	source, err := fs.ReadFile(g.module, p.Source)
 	if err != nil {

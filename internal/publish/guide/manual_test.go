@@ -67,3 +67,19 @@ func TestTheManualIsCompleteAndItsLinksWork(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestCoverageKeepsItsURLButIsNotListed(t *testing.T) {
+	const address = "docs/coverage.html"
+	g := realGuide(t)
+	if err := g.Check(g.unlisted...); err != nil {
+		t.Error(err)
+	}
+	page, err := g.File(address)
+	if err != nil || !strings.Contains(string(page), "<h1>Lesson coverage</h1>") {
+		t.Errorf("%s is not the coverage table: %v", address, err)
+	}
+	contents, err := g.File("docs/index.html")
+	if err != nil || strings.Contains(string(contents), "coverage.html") {
+		t.Errorf("the manual's contents list the coverage table: %v", err)
+	}
+}
