@@ -2,7 +2,7 @@
 //
 // A Value is immutable by agreement: With, Without and Merge return changed copies that share what did not change. So
 // the clones of a run share their objects. Numbers stay as they are written: 64 bits do not fit into a float.
-// encoding/json is not used: it would make the browser binary a quarter of a megabyte larger.
+// Objects keep the order of their fields, which encoding/json's maps would lose.
 //
 // Reading order: value.go, read.go, write.go, change.go, fill.go.
 package json

@@ -1,5 +1,6 @@
 // Package gojson words JSON syntax errors and prints decoded values as Go does, because kubectl and the API server
-// show both to their users. encoding/json itself is too large for the browser binary.
+// show both to their users. It cannot ask encoding/json for those errors, because Go 1.27 rewords them. The simulated
+// Kubernetes is built with an earlier Go, and a run must print the same text whichever Go has built the simulator.
 package gojson
 
 import (
