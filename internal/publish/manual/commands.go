@@ -1,5 +1,6 @@
 // Package manual generates docs/commands.md from the tables that the simulator itself uses, so that the reference
-// cannot drift from the code. The prose is in commands.tmpl. To update the page, run:
+// cannot drift from the code. The prose is in commands.tmpl. It also fills in the generated tables of hand-written
+// pages (sections.go). To update them all, run:
 //
 //	go test ./internal/publish/manual -rewrite
 package manual

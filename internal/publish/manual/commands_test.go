@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
-var rewrite = flag.Bool("rewrite", false, "update docs/commands.md")
+var rewrite = flag.Bool("rewrite", false, "update docs/commands.md and the generated tables of other pages")
 
 const root = "../../.."
 
@@ -24,8 +24,13 @@ func generate(t *testing.T) string {
 }
 
 func TestCommandsPageIsCurrent(t *testing.T) {
-	want := generate(t)
-	path := filepath.Join(root, "docs", "commands.md")
+	checkPage(t, "commands.md", generate(t))
+}
+
+// checkPage compares a page of the manual with what it should hold, or writes it under -rewrite.
+func checkPage(t *testing.T, name, want string) {
+	t.Helper()
+	path := filepath.Join(root, "docs", name)
 	if *rewrite {
 		if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
 			t.Fatal(err)
@@ -36,7 +41,7 @@ func TestCommandsPageIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if string(got) != want {
-		t.Error("docs/commands.md is out of date; run: go test ./internal/publish/manual -rewrite")
+		t.Errorf("docs/%s is out of date; run: go test ./internal/publish/manual -rewrite", name)
 	}
 }
 

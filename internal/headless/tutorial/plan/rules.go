@@ -23,42 +23,74 @@ const (
 	ownClusterRule = "own-cluster"
 )
 
-// rules are applied in order, until one decides that the command is not run. docs/runnable.md describes them by name.
+// rules are applied in order, until one decides that the command is not run. The comments that start with a rule's
+// name become the table in docs/runnable.md: after a change, run go test ./internal/publish/manual -rewrite.
 var rules = []rule{
 	// The text, as its author meant it.
+
+	// typography: Typographic dashes and quotes are a mistake, and are replaced.
 	{"typography", inBlock | Setup, (*Planner).correctTypography},
+	// etcdutl: A command that 3.6 moved, such as `etcdctl snapshot restore`, is a mistake, and runs with etcdutl.
 	{"etcdutl", inBlock | Setup, (*Planner).moveToEtcdutl},
+	// sudo: A `sudo` that would drop `ETCDCTL_` variables is a mistake.
 	{"sudo", anywhere, (*Planner).checkSudo},
+	// scheme: An endpoint such as `tcp://HOST` is a mistake.
 	{"scheme", inBlock, (*Planner).checkScheme},
+	// simulator-flag: A flag that only the simulator has, such as `--endpoint`, is a mistake.
 	{"simulator-flag", Published, (*Planner).checkSimulatorFlags},
+	// unit-type: A unit with `Type=forking` is a mistake.
 	{"unit-type", inBlock, (*Planner).checkUnitType},
+	// synonym: A command such as `service etcd stop` runs as its simulated equivalent.
 	{"synonym", inBlock | Setup, (*Planner).useSynonyms},
+	// ellipsis: The dots in `etcdctl ... get` stand for the last endpoints, certificates and user.
 	{"ellipsis", inBlock | Typed, (*Planner).repeatConnection},
 
 	// Whether it is run.
+
+	// installation: Commands that install etcd or prepare a machine are skipped.
 	{"installation", inBlock, (*Planner).skipInstallation},
+	// missing-file: A unit or a script that the page does not show is not simulated.
 	{"missing-file", inBlock, (*Planner).declineMissingFile},
+	// new-member: If only the prose says to start a new member, it is started.
 	{"new-member", Published | Edited, (*Planner).startNewMember},
+	// own-cluster: If the page's own cluster cannot be started, its commands say so.
 	{ownClusterRule, anywhere, (*Planner).declineOwnCluster},
 
 	// Where it runs.
+
+	// host: The page's machines are paired with members in order of appearance.
 	{"host", Published, (*Planner).pairHosts},
+	// container: `docker run` of an etcd image runs etcd directly, with the same flags.
 	{"container", anywhere, (*Planner).replaceContainers},
+	// procfile: goreman starts the three members of etcd's Procfile.
 	{"procfile", anywhere, (*Planner).replaceGoreman},
+	// gateway: Commands for an `etcd gateway` go straight to one of its endpoints.
 	{"gateway", anywhere, (*Planner).replaceGateway},
+	// systemd: On a cluster that is already running, `systemctl` works without a unit file.
 	{"systemd", anywhere, (*Planner).replaceUnit},
+	// terminal: A typed transaction becomes input, `vi` opens a field, and a new etcd stops one on its port.
 	{"terminal", anywhere, (*Planner).chooseMethod},
 
 	// What the run has to supply.
+
+	// blank: A placeholder such as `<member-id>` gets this run's value, or the reader is asked.
 	{"blank", inBlock | Typed, (*Planner).findBlanks},
+	// assumed-file: A directory, backup or certificate that the page never makes is provided.
 	{"assumed-file", inBlock, (*Planner).assumeFiles},
+	// other-member: If the prose says "on a healthy member", the request goes to one that is running.
 	{"other-member", Published | Edited, (*Planner).allowOtherMember},
 
 	// What counts as success.
+
+	// stand-in: A request to the default cluster, in place of the page's own, counts as not simulated.
 	{"stand-in", inBlock, (*Planner).doubtStandIn},
+	// output: What the page shows below a command is compared with its output.
 	{"output", anywhere, (*Planner).expectOutput},
+	// duration: A watch, a lock, a keep-alive or `etcd` keeps running until the reader presses Stop.
 	{"duration", anywhere, (*Planner).expectDuration},
+	// foreground: Commands after one that keeps running go on as if in another terminal.
 	{"foreground", Published, (*Planner).leaveTerminal},
+	// failure: A command with a comment such as `# fails` has to fail.
 	{"failure", anywhere, (*Planner).expectFailure},
 }
 
