@@ -95,7 +95,7 @@ func TestStall(t *testing.T) {
 	}
 }
 
-// TestMeasured keeps the rules at what a real member took (docs/performance.md). These are the plans that the rules
+// TestMeasured keeps the rules at what a real member took (see result.go). These are the plans that the rules
 // were fitted to, so it confirms nothing: make planner-check has others.
 func TestMeasured(t *testing.T) {
 	const memory, start, snapshot, pause = "Memory per member", "Restart time", "Snapshot transfer time",

@@ -88,7 +88,12 @@ const (
 	eventBytes = 91 + 5 + 9
 )
 
-// Fitted to a real member, on the plans that docs/performance.md names.
+// Fitted to a real member on four plans, which `cd test/oracle && go run ./planner PLAN` measures:
+//
+//	size=small&events=10m
+//	size=etcd&objects=300000&object-size=100&writes=5
+//	size=etcd&objects=2000&object-size=50kB&writes=3
+//	size=etcd&objects=60000&object-size=500&writes=3&defrag=30m
 const (
 	keyBytes     = 240 // of a key in the index
 	revisionTime = 3   // µs that a processor takes to put a revision into the index, or into another file

@@ -8,7 +8,20 @@
 //
 // The last pass is valid for any compiler, and Join runs it alone. The others depend on the runtime's tables, so Strip
 // accepts only the versions of Go in layouts. It reads its output back as the runtime will, and compares it with the
-// input (verify.go). A pass must gain at least 2% in compressed size or in speed; docs/performance.md has the figures.
+// input (verify.go). A pass must gain at least 2% in compressed size or in speed. This is what each one gains:
+//
+//	Left out                                          Compressed size   CPU time
+//	direct jumps, which the short calls depend on     +14.5%            2.5 times
+//	dropping line tables                              +8.8%
+//	computing table entries at startup                +6.6%
+//	short stack addresses                             +6.2%             no change
+//	renumbering return addresses                      +2.5%             1.3 times
+//	short calls for stack growth and nil checks       +2.0%             1.2 times
+//	all of these, so that only data is merged         +48%              2.5 times
+//	merging too, which leaves the linker's output     +53%
+//
+// The binary is built with Go 1.26 and compressed with brotli -q 7 -w 24. CPU time is that of the main thread in Node
+// 20 while the engine opens a link with three members at 1,000 writes/s, as the fastest of 70 alternating rounds.
 //
 // Read strip.go first, then pclntab.go for what the tables are. module.go and function.go know the binary format.
 package strip
