@@ -15,7 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// compatCorpus holds what the page of the baseline commit wrote: see docs/compatibility.md.
+// compatCorpus holds what the page of the baseline commit wrote: see test/compat/README.md.
 const compatCorpus = "../compat/testdata/9bb85aa4/"
 
 func compatFile(t *testing.T, name string) string {
