@@ -10,7 +10,7 @@ import (
 // TestEmbedsBehaveAsRecorded compares what each call returns, fires and leaves behind with the baselines.
 func TestEmbedsBehaveAsRecorded(t *testing.T) {
 	t.Parallel()
-	for _, commit := range []string{"e9c03cfa", "f3611e96"} {
+	for _, commit := range []string{"e9c03cfa", "f3611e96", "a45cf07f"} {
 		t.Run(commit, func(t *testing.T) { checkEmbeds(t, compatFile(t, "../"+commit+"/embed.json")) })
 	}
 }

@@ -129,9 +129,11 @@ func checkDiagnosis(t *testing.T, dir string) {
 
 func TestInspectKeepsItsKeys(t *testing.T) {
 	keys := jsonKeys(t, output(t, "inspect -json ../../static/snapshot/sample.bin"))
-	for _, key := range jsonKeys(t, read(t, third+"output/inspect.json")) {
-		if !slices.Contains(keys, key) {
-			t.Errorf("inspect -json has lost %s", key)
+	for _, dir := range []string{third, fourth} {
+		for _, key := range jsonKeys(t, read(t, dir+"output/inspect.json")) {
+			if !slices.Contains(keys, key) {
+				t.Errorf("inspect -json has lost %s", key)
+			}
 		}
 	}
 }
@@ -190,6 +192,11 @@ func TestGuideKeepsItsURLs(t *testing.T) {
 	}
 	for _, path := range linesOf(t, "guide-pages.txt", laterBaselines...) {
 		if !slices.ContainsFunc(g.Pages, func(p *guide.Page) bool { return p.Path == path }) {
+			t.Errorf("%s is gone", path)
+		}
+	}
+	for _, path := range readLines(t, fourth+"manual-pages.txt") {
+		if g.Page(path) == nil {
 			t.Errorf("%s is gone", path)
 		}
 	}

@@ -20,9 +20,9 @@ func TestCommandsKeepTheirFlags(t *testing.T) {
 	kinds := map[string]struct{ shown, extreme string }{
 		"": {"", "false"}, "string": {" VALUE", "any text"}, "int": {" N", "-2147483648"},
 		"uint": {" N", "18446744073709551615"}, "URL": {" URL", "https://example.com/etcd/"},
-		"IPS": {" IPS", "10.0.0.0/8,::1"},
+		"IPS": {" IPS", "10.0.0.0/8,::1"}, "IP": {" IP", "::1"}, "PORT": {" PORT", "65000"},
 	}
-	for _, line := range linesOf(t, "flags.txt", baseline, second, third) {
+	for _, line := range linesOf(t, "flags.txt", baseline, second, third, fourth) {
 		f := strings.Fields(line)
 		_, stdout, stderr := runCLI(f[0], "-h")
 		for _, flag := range f[1:] {

@@ -17,10 +17,11 @@ const (
 	baseline = "testdata/9bb85aa4/"
 	second   = "testdata/e9c03cfa/"
 	third    = "testdata/f3611e96/"
+	fourth   = "testdata/a45cf07f/"
 )
 
 // laterBaselines have the same kinds of files: values as well as names, and work that was left halfway.
-var laterBaselines = []string{second, third}
+var laterBaselines = []string{second, third, fourth}
 
 func forLaterBaselines(t *testing.T, check func(t *testing.T, dir string)) {
 	for _, dir := range laterBaselines {

@@ -2,6 +2,7 @@ package compat_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,7 +47,7 @@ func openWith(t *testing.T, action wire.Action) opened {
 }
 
 func TestLinksOpenWithAllTheirCommands(t *testing.T) {
-	for _, dir := range []string{oldest, baseline, second, third} {
+	for _, dir := range []string{oldest, baseline, second, third, fourth} {
 		for _, l := range readLinks(t, dir) {
 			o := openLink(t, l.fragment)
 			if o.kept == nil || o.kept.Commands != l.commands {
@@ -65,7 +66,7 @@ func TestLinksOpenWithAllTheirCommands(t *testing.T) {
 			}
 			exact := o.frame.Run.Replay == wire.ReplayExact
 			flagged := strings.Contains(o.frame.Run.Warning, "model has changed")
-			if exact == flagged || !exact && (dir == second || dir == third || dir == baseline && mustReplay(l.name)) {
+			if exact == flagged || !exact && (slices.Contains(laterBaselines, dir) || dir == baseline && mustReplay(l.name)) {
 				t.Errorf("%s%s replays %q with the warning %q", dir, l.name, o.frame.Run.Replay, o.frame.Run.Warning)
 			}
 			// These two pick messages by number.
@@ -112,7 +113,7 @@ func TestStoredCommandsKeepTheirMeaning(t *testing.T) {
 
 // An embed names a scenario of the gallery, which is made from the scripts.
 func TestScenariosKeepTheirNames(t *testing.T) {
-	names := linesOf(t, "scenario-names.txt", baseline, second, third)
+	names := linesOf(t, "scenario-names.txt", baseline, second, third, fourth)
 	for _, name := range names {
 		if _, err := os.Stat("../scripts/" + name + ".etcd"); err != nil {
 			t.Errorf("embeds with scenario=%q would break: %v", name, err)

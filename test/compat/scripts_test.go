@@ -51,7 +51,7 @@ func TestBaselineScriptsGiveTheSameHashes(t *testing.T) {
 }
 
 func TestTracesImport(t *testing.T) {
-	for _, dir := range []string{oldest, baseline, second, third} {
+	for _, dir := range []string{oldest, baseline, second, third, fourth} {
 		code, stdout, stderr := runCLI("import", dir+"trace.jsonl")
 		exact := code == 0 && strings.Contains(stdout, "replays exactly")
 		explained := code == 1 && strings.Contains(stderr, "the model has changed since this trace was made")
