@@ -80,6 +80,7 @@ func (s *Stepper) Open(to Place, err error) {
 // arrive takes the pending steps, each as soon as the job before it is done.
 func (s *Stepper) arrive(err error) {
 	if s.failed(err) {
+		s.script.Moved(s.Place())
 		return
 	}
 	if job := s.player.Job; job != nil {
