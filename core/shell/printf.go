@@ -22,7 +22,8 @@ func (c *carrier) printf(args []string, s streams) {
 
 	// The format is repeated until the arguments run out, unless it takes none and so would never end.
 	takesArguments := strings.Contains(strings.ReplaceAll(format, "%%", ""), "%")
-	for first := true; first || len(rest) > 0 && c.abandoned == 0 && takesArguments; first = false {
+	for {
+		unused := len(rest)
 		for i := 0; i < len(format); i++ {
 			switch {
 			case format[i] == '\\':
@@ -39,6 +40,10 @@ func (c *carrier) printf(args []string, s streams) {
 				rest = c.directive(d, rest, s)
 				i += d.size
 			}
+		}
+		// The format is used again for the arguments that are left, unless it takes none.
+		if len(rest) == 0 || len(rest) == unused || c.abandoned != 0 {
+			return
 		}
 	}
 }

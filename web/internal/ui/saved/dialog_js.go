@@ -65,6 +65,9 @@ func (k *Keeper) OpenSaved(id string) {
 // Delete deletes a run from the list.
 func (k *Keeper) Delete(id string) {
 	i := k.index(id)
+	if i < 0 { // A double click has asked twice.
+		return
+	}
 	deleted := k.list.runs[i]
 	k.list.deleted, k.list.runs = &deleted, slices.Delete(k.list.runs, i, i+1)
 	k.db.replace(id, nil)
@@ -82,7 +85,11 @@ func (k *Keeper) Restore() {
 }
 
 func (k *Keeper) rename(id, name string) {
-	r := &k.list.runs[k.index(id)]
+	i := k.index(id)
+	if i < 0 { // It has been deleted while its name was being edited.
+		return
+	}
+	r := &k.list.runs[i]
 	r.Name = name
 	if id != "" {
 		k.db.replace("", r)

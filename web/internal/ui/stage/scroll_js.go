@@ -24,7 +24,7 @@ func (s *Stage) listenToScroll() {
 	s.env.On(s.canvas, "wheel", func(e dom.Event) {
 		by := e.Mouse().DeltaY()
 		if e.Mouse().DeltaMode() != 0 { // It counts lines.
-			by *= scrollStep / linesPerStep
+			by = by * scrollStep / linesPerStep
 		}
 		if !e.CtrlKey() && s.scrollBy(by) {
 			e.PreventDefault()

@@ -18,8 +18,9 @@ type seat struct {
 }
 
 // seats returns the members, with the affected ones last. It names only those whose part the input shows.
-func (s *sketch) seats() (list []seat) {
-	const most = 9
+// A large cluster has fewer seats than members, so it also returns how many are unaffected and how many there are.
+func (s *sketch) seats() (list []seat, unaffected, members int) {
+	const maxSeats = 9
 	const assumedSize = 3
 	id, size, named := s.finding.Cause.Index(), s.cluster.Size, s.finding.Members
 	if size == 0 || size == 1 && id != diagnose.MemberDown {
@@ -47,7 +48,11 @@ func (s *sketch) seats() (list []seat) {
 		others = nil
 	}
 
-	for i := range min(rest+affected, most) {
+	unaffected, members = rest, rest+affected
+	if members > maxSeats { // Both sides shrink in proportion, and the fault stays in the picture.
+		rest = rest * maxSeats / members
+	}
+	for i := range min(members, maxSeats) {
 		names, n := others, i
 		if i >= rest {
 			names, n = named, i-rest
@@ -57,13 +62,13 @@ func (s *sketch) seats() (list []seat) {
 			list[i].name = names[n]
 		}
 	}
-	return list
+	return list, unaffected, members
 }
 
 // ring draws the affected members on the right, the others on the left, and the links between them all.
 func ring(s *sketch) {
 	const maxLargeSeats = 5 // More members are drawn small.
-	seats := s.seats()
+	seats, unaffected, members := s.seats()
 	first := slices.IndexFunc(seats, func(m seat) bool { return m.affected })
 	radius, middle, reach := 26.0, 98.0, scene.Point{X: min(s.Size.W/4-33, 90), Y: 46}
 	if len(seats) > maxLargeSeats {
@@ -91,7 +96,7 @@ func ring(s *sketch) {
 	} else {
 		s.say(s.Size.W/2+apart, middle)
 	}
-	s.footnote(seats, 2*middle+14)
+	s.footnote(unaffected, members, 2*middle+14)
 }
 
 // place arranges members on an ellipse. Two are one above the other.
@@ -159,29 +164,23 @@ func (s *sketch) seat(m seat, radius float64, isUpper bool) {
 }
 
 // footnote says under the ring whether the members that are left are a quorum, or that their number is a guess.
-func (s *sketch) footnote(seats []seat, y float64) {
-	running, id := 0, s.finding.Cause.Index()
-	for _, m := range seats {
-		if !m.affected {
-			running++
-		}
-	}
-
-	need, style := len(seats)/2+1, picture.Note.Centered()
+func (s *sketch) footnote(running, members int, y float64) {
+	id := s.finding.Cause.Index()
+	need, style := members/2+1, picture.Note.Centered()
 	x, top, width := s.Size.W/2, y-10, s.Size.W-16
 	switch {
-	case len(seats) != s.cluster.Size && s.cluster.Size <= 1:
+	case members != s.cluster.Size && s.cluster.Size <= 1:
 		y = s.Paragraph(x, top, width,
-			tr.T("Drawn with %d members. The input does not say how many there are.", len(seats)), style)
+			tr.T("Drawn with %d members. The input does not say how many there are.", members), style)
 	case !s.finding.Likely && (id == diagnose.QuorumLost || id == diagnose.MemberDown):
 		y = s.Paragraph(x, top, width,
-			tr.T("That would leave %d of %d. A quorum is %d.", running, len(seats), need), style)
+			tr.T("That would leave %d of %d. A quorum is %d.", running, members, need), style)
 	case id == diagnose.QuorumLost:
 		y = s.Paragraph(x, top, width,
-			tr.T("At most %d of %d running. A quorum is %d.", running, len(seats), need), style.In(picture.Bad).Heavy())
+			tr.T("At most %d of %d running. A quorum is %d.", running, members, need), style.In(picture.Bad).Heavy())
 	case id == diagnose.MemberDown:
 		y = s.Paragraph(x, top, width,
-			tr.T("%d of %d down. A quorum is %d.", len(seats)-running, len(seats), need), style)
+			tr.T("%d of %d down. A quorum is %d.", members-running, members, need), style)
 	default:
 		y -= 20
 	}

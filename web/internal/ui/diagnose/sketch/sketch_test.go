@@ -51,6 +51,7 @@ func TestPicturesClaimOnlyWhatIsKnown(t *testing.T) {
 	for _, c := range []struct{ svg, want, not string }{
 		{draw(diagnose.MemberDown, 0, 600), "does not say how many", "A quorum is"},
 		{draw(diagnose.MemberDown, 5, 600, "cp-2"), "1 of 5 down. A quorum is 3.", "does not say"},
+		{draw(diagnose.MemberDown, 11, 600, "cp-2"), "1 of 11 down. A quorum is 6.", "of 9"}, // Not all of them are drawn.
 		{draw(diagnose.MemberDown, 3, 600), "1 of 3 down", "cp-"},
 		{draw(diagnose.QuorumLost, 3, 600, "cp-1"), "At most 1 of 3", "cp-"}, // cp-1 may be the one that has no leader.
 		{draw(diagnose.NoSpace, 3, 600), "quota", " B<"},
