@@ -33,6 +33,9 @@ FUZZTIME ?= 20s
 TIMEOUT ?= 60m
 ROUNDS ?= 20
 LOOPS ?= 4
+MUTANTS ?= 200
+# The percentage of random mutants that must be caught.
+LEAST_CAUGHT ?= 0
 
 EVERYDAY = run test lint test-browser test-full stages tidy messages lessons transcripts pictures dist release clean \
 	help-all
@@ -305,6 +308,10 @@ ablation: ## disable each protocol rule in turn, and check that the expected fai
 .PHONY: mutants
 mutants: ## plant bugs one at a time, and report which test catches each (ONLY=vote-twice)
 	TIER=full GOGC=400 $(GO) run ./test/mutants $(ONLY)
+
+.PHONY: random-mutants
+random-mutants: ## measure how many random bugs `make test` catches (MUTANTS=200 SEED=1; takes about an hour)
+	TIER= GOGC=400 $(GO) run ./test/mutants/random -n $(MUTANTS) -seed $(SEED) -least $(LEAST_CAUGHT)
 
 ##@ Maintain
 

@@ -3,7 +3,7 @@
 STAGES = full-unit full-lint full-chromium full-browsers full-explore full-etcd full-runbook full-faults full-kube \
 	full-install full-recipes full-mutants
 NIGHTLY_STAGES = nightly-race nightly-wasm nightly-fuzz nightly-swarm nightly-etcd nightly-kube nightly-browsers \
-	nightly-stress
+	nightly-stress nightly-mutants
 .PHONY: test ci ci-native test-full nightly stages nightly-stages $(STAGES) $(NIGHTLY_STAGES)
 
 SUBMAKE = $(MAKE) --no-print-directory
@@ -17,7 +17,7 @@ GO_TEST = GOGC=400 $(GO) test -timeout $(TIMEOUT)
 #   - Test binaries are linked without debug information anyway, and `make vet` runs go vet.
 INLINED = runtime internal/... bytes cmp math/bits slices strings sync/... unicode/utf8 \
 	github.com/etcdscope/etcdscope/core/...
-test ci lint mutants $(STAGES): export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB' \
+test ci lint mutants random-mutants $(STAGES): export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB' \
 	'-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 
 $(STAGES) $(NIGHTLY_STAGES): export TIER = full
@@ -111,3 +111,7 @@ nightly-browsers: test-firefox monkey
 
 nightly-stress: judges-stress
 	$(SUBMAKE) browser-stress ROUNDS=3
+
+# A sample this small varies widely, so the limit only notices a collapse. Read the survivors in the log.
+nightly-mutants:
+	$(SUBMAKE) random-mutants MUTANTS=30 LEAST_CAUGHT=50

@@ -201,7 +201,7 @@ func TestCommonOneLiners(t *testing.T) {
 		fill + "etcdctl get / --prefix -w json | jq '[.kvs[].value | @base64d | length] | add / 5'": "5\n",
 		"etcdctl get a -w json | jq -c '.header.revision += 1 | .header | keys_unsorted'": `["cluster_id","member_id",` +
 			`"revision","raft_term"]` + "\n",
-		"printf '100%' x | grep -c 100":                                       "1\n", // It must end, although the format never takes the argument.
+		"printf '100%' x | grep -c 100":                                       "1\n", // No directive takes x.
 		"printf '%2500000s' x | wc -c":                                        "2500000\n",
 		`echo 6071132823457310584 | awk '{ printf "%d\n", $1 }'`:              "6071132823457310720\n",
 		"docker ps -f name=etcd-n2 --format '{{.Names}}'":                     "k8s_etcd_etcd-n2_kube-system_0\n",

@@ -20,8 +20,6 @@ func (c *carrier) printf(args []string, s streams) {
 	}
 	format, rest := args[0], args[1:]
 
-	// The format is repeated until the arguments run out, unless it takes none and so would never end.
-	takesArguments := strings.Contains(strings.ReplaceAll(format, "%%", ""), "%")
 	for {
 		unused := len(rest)
 		for i := 0; i < len(format); i++ {

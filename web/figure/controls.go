@@ -57,7 +57,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 	switch name {
 	case "compact":
 		b.label = tr.T("Compact all")
-		if m := f.script.Player.Run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
+		if m := f.play.Run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
 			b.script = "compaction " + strconv.FormatInt(m.Store().Revision(), 10)
 		}
 	case "defrag":
@@ -72,7 +72,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 				b.label, b.script = tr.T("Restart %s", m.Name), "restart "+m.Name
 			}
 		}
-		if f.script.Player.View != nil && f.script.Player.View.ID == "quorum" { // There, the members are the buttons.
+		if f.play.View != nil && f.play.View.ID == "quorum" { // There, the members are the buttons.
 			b.label = ""
 		}
 	case "partition":
@@ -104,8 +104,8 @@ func (f *Figure) press(id string) error {
 	if id == "repeat" && f.script.Has(id) {
 		return f.setPlaying(!f.playing())
 	}
-	f.script.Player.Skip() // The button was offered for the result.
-	for _, b := range f.buttons(f.script.Player.Frame(&view.Lens{})) {
+	f.play.Skip() // The button was offered for the result.
+	for _, b := range f.buttons(f.play.Frame(&view.Lens{})) {
 		switch i, err := strconv.Atoi(id); {
 		case b.id != id || b.disabled:
 		case err == nil:
@@ -148,10 +148,10 @@ func (f *Figure) request(verb, key, value string) error {
 
 // withEndpoints sends a control's requests to a running member, wherever it listens.
 func (f *Figure) withEndpoints(commands string) string {
-	if f.script.Player.Run.Config().Hosts == "" {
+	if f.play.Run.Config().Hosts == "" {
 		return commands
 	}
-	return intent.WithEndpoints(commands, f.script.Player.Frame(&view.Lens{}))
+	return intent.WithEndpoints(commands, f.play.Frame(&view.Lens{}))
 }
 
 // spots returns the parts of a picture that can be clicked: its members, if the crash control was asked for.
@@ -159,10 +159,10 @@ func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 	switch {
 	case f.drafted:
 		return f.draftSpots(c)
-	case f.script.Player.View.ID == "certificates": // Its spots only choose what is shown.
+	case f.play.View.ID == "certificates": // Its spots only choose what is shown.
 		return c.Spots
 	case !f.script.Has("crash"):
-	case f.script.Player.View.ID == "quorum":
+	case f.play.View.ID == "quorum":
 		return c.Spots
 	case c.Network != nil:
 		for _, m := range c.Frame.Members {
@@ -205,11 +205,11 @@ func (f *Figure) act(a wire.Action) error {
 		return f.script.Open(a.Text)
 	case wire.Step:
 		for range max(a.N, -a.N) {
-			_ = errors.Join(f.script.Player.Act(a), f.script.Finish()) // A move cannot fail.
+			_ = errors.Join(f.play.Act(a), f.script.Finish()) // A move cannot fail.
 		}
-		return f.script.Player.Act(wire.Action{Kind: wire.Pause})
+		return f.play.Act(wire.Action{Kind: wire.Pause})
 	}
-	return f.script.Player.Act(a)
+	return f.play.Act(a)
 }
 
 func (f *Figure) moveHandle(stop int, drop bool) error {
@@ -232,7 +232,7 @@ func (f *Figure) obey(a action.Action) error {
 		return f.typed(f.withEndpoints(a.Script), true)
 	case action.Adjust:
 		f.script.Caption = ""
-		return f.script.Player.Act(wire.Action{Kind: wire.Adjust, Setting: a.Setting, N: a.Number, Text: a.Text})
+		return f.play.Act(wire.Action{Kind: wire.Adjust, Setting: a.Setting, N: a.Number, Text: a.Text})
 	}
 	return nil
 }

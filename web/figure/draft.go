@@ -31,7 +31,7 @@ func newDraft() *draft {
 	f.drafted = true
 	f.script.Undoable = true
 	f.script.Lenient = true
-	f.script.Player.TellStory()
+	f.play.TellStory()
 	return &draft{figure: f}
 }
 
@@ -97,7 +97,7 @@ func (d *draft) keep(n int) {
 	f := d.figure
 	for len(d.taken) > n {
 		if n > 0 {
-			_ = f.script.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+			_ = f.play.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 		}
 		d.taken = d.taken[:len(d.taken)-1]
 		d.running = false
@@ -129,7 +129,7 @@ func (d *draft) mistakeIn(step int) *Mistake {
 
 // advance computes for a moment, and reports whether the run is at the end of a step, or cannot start.
 func (d *draft) advance(step int) (done bool) {
-	play := d.figure.script.Player
+	play := d.figure.play
 	if len(d.taken) > step+1 {
 		d.keep(step + 1)
 	}
@@ -162,7 +162,7 @@ func (d *draft) begin(step int) {
 		return
 	}
 
-	f.script.Player.Skip()
+	f.play.Skip()
 	d.taken[step].begin(f, d.section(step))
 	d.taken[step].failure = asMistake(f.script.ForceSection(step - 1))
 	f.script.Task.Expects = !f.script.Program.Variables.Moved()

@@ -63,7 +63,7 @@ func (c call) shownDesk() (*desk, error) {
 	if d == nil || d.mistakeIn(0) != nil || len(d.taken) == 0 {
 		return nil, &Mistake{Text: tr.T("Fix the mistake in Start first.")}
 	}
-	d.figure.script.Player.Skip()
+	d.figure.play.Skip()
 	return d, nil
 }
 
@@ -109,7 +109,7 @@ func draftMenu(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	play := d.figure.script.Player
+	play := d.figure.play
 	moment := editor.Moment{Run: play.Run, Frame: play.Frame(&view.Lens{}), Document: d.document,
 		Step: d.section(len(d.taken) - 1).Source, View: d.figure.script.View, Upcoming: play.UpcomingStops}
 	_, moment.Stops = play.StepStory()
@@ -129,7 +129,7 @@ func draftMenu(c call) (any, error) {
 
 func completeLine(c call) (any, error) {
 	vocabulary := editor.Vocabulary{Views: Views(), Controls: figurescript.BuiltIn}
-	if d := c.sessions.desks[c.id]; d != nil && d.figure.script.Player.Run != nil {
+	if d := c.sessions.desks[c.id]; d != nil && d.figure.play.Run != nil {
 		vocabulary.Names = cmdtext.Names(d.figure.World())
 		for _, l := range d.document.Sliders() {
 			vocabulary.Sliders = append(vocabulary.Sliders, l.Name())

@@ -51,13 +51,13 @@ func (o *outcome) end(f *Figure, s *figurescript.Section) {
 		return
 	}
 
-	told, _ := f.script.Player.StepStory()
+	told, _ := f.play.StepStory()
 	if len(s.Source.Statements()) > 0 {
 		summary := membernames.Plain(story.Summary(told, f.World()))
 		o.summary = strings.Join(strings.Fields(f.withSliders(summary, s)), " ")
 	}
 	o.told = f.script.WithValues(o.summary)
-	o.betterView = editor.BetterView(f.script.Player.View, f.World().Commanded()[o.commands:])
+	o.betterView = editor.BetterView(f.play.View, f.World().Commanded()[o.commands:])
 }
 
 // withSliders puts the name of a section's slider in place of its value, so that a suggestion follows the slider.

@@ -45,26 +45,26 @@ func previewDraft(c call) (any, error) {
 	f.pointing = c.text("pointing") == "true"
 	switch c.text("motion") {
 	case "replay":
-		d.replay(width, f.script.Player.Replay)
+		d.replay(width, f.play.Replay)
 	case "brief":
-		d.replay(width, f.script.Player.ReplayBriefly)
+		d.replay(width, f.play.ReplayBriefly)
 	case "continue":
-		f.script.Player.Pass(time.Duration(c.number("elapsed")) * time.Millisecond)
+		f.play.Pass(time.Duration(c.number("elapsed")) * time.Millisecond)
 	default:
-		f.script.Player.Skip()
+		f.play.Skip()
 	}
 
 	d.paint(f.nodes("", true, width), reply)
-	reply["busy"] = f.script.Player.Replaying()
-	if !f.script.Player.Midway() {
+	reply["busy"] = f.play.Replaying()
+	if !f.play.Midway() {
 		reply["link"] = f.Link()
 	}
 	return object(reply), nil
 }
 
 func (d *draft) replay(width float64, begin func()) {
-	d.figure.script.Player.Skip()
-	if d.figure.script.Player.View != nil {
+	d.figure.play.Skip()
+	if d.figure.play.View != nil {
 		d.figure.draw(width) // Makes room for the result.
 		begin()
 	}

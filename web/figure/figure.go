@@ -30,7 +30,8 @@ type Mistake = figurescript.Mistake
 // Figure is a Spec and its run. It is used by one goroutine.
 type Figure struct {
 	script  *figurescript.Script
-	source  string // the view, the controls and the script as they were given
+	play    *player.Player // the script's
+	source  string         // the view, the controls and the script as they were given
 	catalog *tr.Catalog
 
 	animates bool // a task is replayed when it has been computed
@@ -45,8 +46,8 @@ type Figure struct {
 
 // newFigure returns a figure that has no script yet.
 func newFigure() *Figure {
-	f := &Figure{}
-	f.script = &figurescript.Script{Player: player.New(), OnComputed: f.replay, OnRedraw: f.forgetPicture}
+	f := &Figure{play: player.New()}
+	f.script = &figurescript.Script{Player: f.play, OnComputed: f.replay, OnRedraw: f.forgetPicture}
 	return f
 }
 
@@ -99,14 +100,14 @@ func (f *Figure) Do(lines string) (output string, err error) {
 }
 
 // World returns the figure's run at its end. It may be looked at, but not changed.
-func (f *Figure) World() *world.World { return f.script.Player.Run.Head() }
+func (f *Figure) World() *world.World { return f.play.Run.Head() }
 
 // Link returns the URL fragment that opens the figure's run in the simulator, or "" if the run is too long for one.
 func (f *Figure) Link() string {
 	w := f.World()
 	l := player.LinkOf(w.Config(), w.Commanded())
 	l.At, l.UI.Panel = w.Now(), registry.All[0].ID
-	if v := f.script.Player.View; v != nil && !v.Diagram {
+	if v := f.play.View; v != nil && !v.Diagram {
 		l.UI.Panel = v.ID
 	}
 	fragment, _ := link.Encode(l) // the error means that it is too long

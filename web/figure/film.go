@@ -59,18 +59,18 @@ func newFilm(spec Spec, width float64, motion bool) (*Film, error) {
 func (m *Film) advance() error {
 	f := m.figure
 	defer tr.Hold(f.catalog)()
-	if f.script.Player.Job != nil {
-		f.script.Player.Now = time.Now
-		f.script.Player.Pass(0)
+	if f.play.Job != nil {
+		f.play.Now = time.Now
+		f.play.Pass(0)
 		return f.script.TakeFailure()
 	}
 
 	c := f.draw(m.recording.Width)
 	shot := exportframes.Shot{Shapes: c.Shapes, Height: c.Size.H, Description: c.Text}
-	if f.script.Player.Replaying() {
+	if f.play.Replaying() {
 		m.current.AddMotion(shot)
-		f.script.Player.Now = func() time.Time { return time.Time{} } // A slow machine must record the same frames.
-		f.script.Player.Pass(exportframes.Interval)
+		f.play.Now = func() time.Time { return time.Time{} } // A slow machine must record the same frames.
+		f.play.Pass(exportframes.Interval)
 		return nil
 	}
 

@@ -35,20 +35,21 @@ func (f *Figure) HTML(home string) string {
 // nodes draws the picture at each of the widths. Without a home there is no link.
 func (f *Figure) nodes(home string, live bool, widths ...float64) []h.Node {
 	var c *picture.Canvas
-	root := h.El("div", h.Class("etcd-figure"), h.Role("group"), h.Label(cmp.Or(f.script.Spec.Title, tr.T("An etcd cluster"))))
+	title := cmp.Or(f.script.Spec.Title, tr.T("An etcd cluster"))
+	root := h.El("div", h.Class("etcd-figure"), h.Role("group"), h.Label(title))
 	for _, width := range widths {
 		c = f.draw(width)
-		if f.script.Player.View != nil {
+		if f.play.View != nil {
 			root.Add(f.stage(c, live))
 		}
 	}
 	output, warning := f.outputNode(), c.Frame.Run.Warning
 	disabled := h.If(!live, h.Attr("disabled", "disabled"))
-	root.With(h.If(f.script.Player.View == nil, output),
+	root.With(h.If(f.play.View == nil, output),
 		h.If(c.Caption.Text != "", h.El("p", h.Class("ef-caption"+when(c.Caption.Bad, " ef-bad")), c.Caption.Text)),
 		h.If(warning != "", h.El("p", h.Key("warning"), h.Class("ef-warning"), h.Role("alert"), warning)),
 		f.questionNodes(disabled), h.Named(h.List(f.bar(c.Frame, home, disabled)), c.Frame.Names),
-		h.If(f.script.Player.View != nil, output))
+		h.If(f.play.View != nil, output))
 	return h.List(root)
 }
 
@@ -85,8 +86,8 @@ func control(id string, parts ...any) h.Node {
 
 func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 	unavailable := h.State("aria-disabled", true)
-	bar := h.El("div", h.Key("bar"), h.Class("ef-bar"+when(f.script.Player.Replaying(), " ef-busy")))
-	for _, c := range f.script.Player.Controls {
+	bar := h.El("div", h.Key("bar"), h.Class("ef-bar"+when(f.play.Replaying(), " ef-busy")))
+	for _, c := range f.play.Controls {
 		bar.Add(widget.Control(view.Control(c, func(label string) string { return label }), disabled))
 	}
 	bar.With(f.fields(disabled))
@@ -99,16 +100,16 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 			h.If(b.step > 0, h.Attr("data-step", strconv.Itoa(b.step))), h.If(b.disabled, unavailable),
 			h.If(b.step > 0 && b.step <= f.script.Steps, h.Class("ef-done")), b.label))
 	}
-	if position, ok := f.script.Player.Position(); f.script.Has("scrub") {
-		now := tr.Clock(f.script.Player.Run.World().Now())
+	if position, ok := f.play.Position(); f.script.Has("scrub") {
+		now := tr.Clock(f.play.Run.World().Now())
 		bar.Add(h.El("label", h.Key("scrub"), h.Class("ef-slider ef-scrub"), h.El("span", tr.T("Rewind step")),
 			widget.Range(position, wire.ScrubEnd, h.Attr("data-id", "scrub"), h.Attr("aria-valuetext", now),
 				h.Flag("disabled", !ok)), h.El("b", h.Decorative(), now)))
 	}
 	bar.Add(h.El("span", h.Class("ef-end"),
-		h.If(f.script.OffersBack(), control("back", disabled, h.If(!f.script.Player.CanGoBack(), unavailable), tr.T("Back"))),
+		h.If(f.script.OffersBack(), control("back", disabled, h.If(!f.play.CanGoBack(), unavailable), tr.T("Back"))),
 		control("reset", h.Attr("data-reset", "true"), disabled, tr.T("Reset")),
-		h.If(home != "" && (f.script.Player.View == nil || !f.script.Player.View.Recorded), h.El("a", h.Attr("href", home+f.simulatorLink()),
+		h.If(home != "" && (f.play.View == nil || !f.play.View.Recorded), h.El("a", h.Attr("href", home+f.simulatorLink()),
 			h.Attr("target", "_blank"), h.Attr("rel", "noopener"), tr.T("Open in simulator")))))
 	return bar
 }
@@ -120,19 +121,23 @@ func (f *Figure) fields(disabled any) (forms []h.Node) {
 			h.Attr("autocomplete", "off"), h.Attr("autocapitalize", "off"), h.Attr("spellcheck", "false"),
 			h.Attr("maxlength", "2000"), disabled)
 	}
-	if slices.ContainsFunc(figurescript.BuiltIn[:3], f.script.Has) {
+	if slices.ContainsFunc(figurescript.Requests, f.script.Has) {
 		named := func(name, label, value string) h.Node {
 			return h.El("label", h.El("span", label), field(name, label, value))
 		}
 		form := h.El("form", h.Class("ef-request"), named("key", tr.T("Key"), f.exampleKey()),
 			h.If(f.script.Has("put"), named("value", tr.T("Value"), exampleValue)))
 		for i, label := range []string{tr.T("Write"), tr.T("Read"), tr.T("Delete")} {
-			form.With(h.If(f.script.Has(figurescript.BuiltIn[i]), h.El("button", h.Attr("value", figurescript.BuiltIn[i]), disabled, label)))
+			verb := figurescript.Requests[i]
+			form.With(h.If(f.script.Has(verb), h.El("button", h.Attr("value", verb), disabled, label)))
 		}
 		forms = append(forms, form)
 	}
-	return h.List(forms, h.If(f.script.Has("console"), h.El("form", h.Class("ef-command"), field("key", tr.T("Command"), ""),
-		h.El("button", h.Attr("value", "console"), disabled, tr.T("Run")))))
+	if f.script.Has("console") {
+		forms = append(forms, h.El("form", h.Class("ef-command"), field("key", tr.T("Command"), ""),
+			h.El("button", h.Attr("value", "console"), disabled, tr.T("Run"))))
+	}
+	return forms
 }
 
 const exampleValue = "v3"

@@ -37,14 +37,14 @@ func (f *Figure) forgetPicture(resized bool) {
 
 // replay shows a task that has been computed.
 func (f *Figure) replay() {
-	if !f.animates || f.script.Failure != nil || f.script.Player.View == nil {
+	if !f.animates || f.script.Failure != nil || f.play.View == nil {
 		return
 	}
 	f.draw(f.width()) // Makes room for the result.
-	if f.script.Task.Scripted && f.script.Player.View.Flows || slices.Contains(f.script.Player.Options, "clock") {
-		f.script.Player.ReplayPatiently()
+	if f.script.Task.Scripted && f.play.View.Flows || slices.Contains(f.play.Options, "clock") {
+		f.play.ReplayPatiently()
 	} else {
-		f.script.Player.Replay()
+		f.play.Replay()
 	}
 }
 
@@ -54,9 +54,9 @@ func (f *Figure) draw(width float64) *picture.Canvas {
 	if f.drawn != nil && f.drawn.Size.W != width {
 		f.drawn = nil
 	}
-	c := f.script.Player.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{Draggable: f.script.Has("compact")}},
+	c := f.play.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{Draggable: f.script.Has("compact")}},
 		f.drawn)
-	if f.script.Player.View != nil {
+	if f.play.View != nil {
 		c.Spots = f.spots(c)
 	}
 	f.script.Describe(c)
@@ -64,7 +64,7 @@ func (f *Figure) draw(width float64) *picture.Canvas {
 	for i := range c.Spots {
 		c.Spots[i].Label = names.Show(c.Spots[i].Label)
 	}
-	if !f.script.Player.Playing && !f.script.Player.Midway() {
+	if !f.play.Playing && !f.play.Midway() {
 		stepview.PointAt(c, f.script.Points)
 	}
 	f.drawn, f.tallest[width] = &c.Picture, max(f.tallest[width], c.Size.H)

@@ -55,14 +55,15 @@ func (f *Figure) Previews() Previews {
 		Loading: tr.T("This will run once the simulator has loaded."),
 		Source:  strings.Join(strings.Fields(f.source), " ")}}
 	f.script.Undoable = true
-	queue, seen := []controls.Set{slices.Clone(f.script.Player.Controls)}, map[string]bool{figurescript.Positions(f.script.Player.Controls): true}
+	queue := []controls.Set{slices.Clone(f.play.Controls)}
+	seen := map[string]bool{figurescript.Positions(f.play.Controls): true}
 	for i := 0; i < len(queue) && p.hasRoom(); i++ {
-		copy(f.script.Player.Controls, queue[i])
-		before, heights := f.script.Player.Run, maps.Clone(f.tallest)
+		copy(f.play.Controls, queue[i])
+		before, heights := f.play.Run, maps.Clone(f.tallest)
 		if f.script.Rerun() != nil || f.script.Finish() != nil { // The live figure will show the mistake.
 			queue = queue[:i]
 			break
-		} else if f.script.Player.Run != before && !f.script.Sweeps() {
+		} else if f.play.Run != before && !f.script.Sweeps() {
 			p.turns += f.World().Turn()
 		}
 		p.walk(place{positions: figurescript.Positions(queue[i])}, true)
@@ -111,7 +112,7 @@ func (p *previewer) walk(at place, goOn bool) int {
 			state.Next[action] = p.walk(place{at.positions, at.presses + action + ";"}, isStep)
 			p.States[state.Next[action]].Next["back"] = n
 		}
-		_ = f.script.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+		_ = f.play.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 		f.tallest = heights
 	}
 	c := f.draw(Wide)
@@ -121,7 +122,7 @@ func (p *previewer) walk(at place, goOn bool) int {
 		}
 	}
 	key, value := f.exampleKey(), when(f.script.Has("put"), exampleValue)
-	for _, verb := range figurescript.BuiltIn[:3] {
+	for _, verb := range figurescript.Requests {
 		if f.script.Has(verb) {
 			try("request "+verb+"\n"+key+"\n"+value, false, func() error { return f.request(verb, key, value) })
 		}

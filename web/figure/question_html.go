@@ -46,7 +46,7 @@ func verdict(q *figurescript.Question) (text, class string) {
 
 // questionNodes shows the answer to the last step's question, and then the next step's question.
 func (f *Figure) questionNodes(disabled any) (nodes []h.Node) {
-	midway := f.script.Player.Midway()
+	midway := f.play.Midway()
 	if q := cmp.Or(f.script.Asked, f.script.OpenQuestion()); q != nil {
 		text, class := verdict(q)
 		if q == f.script.OpenQuestion() {

@@ -44,14 +44,14 @@ func (r *rehearsal) Play(lines string) error {
 
 func (r *rehearsal) Undo() {
 	if r.began {
-		_ = r.figure.script.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+		_ = r.figure.play.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 	}
 }
 
 // Caption gives each step the caption that the editor would suggest.
 func (r *rehearsal) Caption(script string) (string, error) {
 	f := newFigure()
-	f.script.Player.TellStory()
+	f.play.TellStory()
 	if err := r.open(script, f); err != nil {
 		return "", err
 	}

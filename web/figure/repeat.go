@@ -20,23 +20,23 @@ const (
 	laterRest = 3500 * time.Millisecond
 )
 
-func (f *Figure) playing() bool { return f.script.Player.Playing || f.repeat.on }
+func (f *Figure) playing() bool { return f.play.Playing || f.repeat.on }
 
 func (f *Figure) setPlaying(on bool) error {
 	switch {
 	case f.script.Has("repeat"):
 		f.repeat.on, f.repeat.rested = on && len(f.script.Program.Buttons) > 0, laterRest-firstRest
 		if !on {
-			f.script.Player.Hold()
-		} else if f.script.Player.Midway() {
+			f.play.Hold()
+		} else if f.play.Midway() {
 			f.repeat.rested = 0
 			f.replay()
 		}
 		return nil
 	case on:
-		return f.script.Player.Act(wire.Action{Kind: wire.Play})
+		return f.play.Act(wire.Action{Kind: wire.Play})
 	}
-	return f.script.Player.Act(wire.Action{Kind: wire.Pause})
+	return f.play.Act(wire.Action{Kind: wire.Pause})
 }
 
 // interrupt makes way for an action. One that changes the run ends the repetition, because the reader has taken over.
@@ -55,7 +55,7 @@ func (f *Figure) interrupt(a wire.Action) error {
 
 func (f *Figure) continueRepeating(t Tick) error {
 	r := &f.repeat
-	if !r.on || t.Action.Kind != wire.Refresh || f.script.Player.Job != nil || f.script.Player.Replaying() {
+	if !r.on || t.Action.Kind != wire.Refresh || f.play.Job != nil || f.play.Replaying() {
 		return nil
 	}
 	r.rested += min(t.Elapsed, player.Longest)

@@ -127,9 +127,9 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 	} else if err != nil {
 		reply["error"] = tr.Error(err)
 	}
-	reply["busy"] = f.script.Player.Job != nil || f.script.Player.Replaying() && !f.repeat.on // No request waits for a repetition.
+	reply["busy"] = f.play.Job != nil || f.play.Replaying() && !f.repeat.on // No request waits for a repetition.
 	reply["playing"] = f.playing()
-	if f.script.Player.Job != nil {
+	if f.play.Job != nil {
 		return reply, f, nil
 	}
 	f.report(reply)
@@ -138,7 +138,7 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 
 // answer carries out a tick. A mistake in the setup is fatal.
 func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
-	p, a := s.script.Player, t.Action
+	p, a := s.play, t.Action
 	if err := s.interrupt(a); err != nil {
 		return s.script.Task.Setup, err
 	}
@@ -161,7 +161,8 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 	if s.sought == 0 {
 		s.sought = p.Run.World().Turn()
 	}
-	if p.Doing() == player.Seeking && (p.Run.World().Turn() > s.sought+figurescript.MaxTurns || figurescript.OutOfMemory()) {
+	tooFar := p.Run.World().Turn() > s.sought+figurescript.MaxTurns
+	if p.Doing() == player.Seeking && (tooFar || figurescript.OutOfMemory()) {
 		p.Job = nil
 		return false, &Mistake{Text: figurescript.TooMuch()}
 	}
@@ -183,7 +184,7 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 }
 
 func (s *session) restart(t Tick) error {
-	s.script.Settings, s.notices, s.script.Player.Playing = map[string]string{}, view.Notices{}, false
+	s.script.Settings, s.notices, s.play.Playing = map[string]string{}, view.Notices{}, false
 	for name, value := range map[string]string{"seed": t.Seed, "members": t.Size} {
 		value = strings.TrimSpace(value)
 		if value != "" {
@@ -191,21 +192,21 @@ func (s *session) restart(t Tick) error {
 		}
 	}
 	clear(s.tallest)
-	s.script.Player.Controls.Reset()
+	s.play.Controls.Reset()
 	return s.script.Start()
 }
 
 func (f *Figure) export(format wire.Format) (any, error) {
 	switch format {
 	case wire.AsState:
-		frame := f.script.Player.Frame(&view.Lens{})
+		frame := f.play.Frame(&view.Lens{})
 		frame.Playback.Playing = frame.Playback.Playing || f.repeat.on
 		return frame.EmbedState(f.Link()), nil
 	case wire.AsSVG:
 		return f.SVG(f.width()), nil
 	}
 	var trace strings.Builder
-	run := export.Of(f.script.Player.Run.World())
+	run := export.Of(f.play.Run.World())
 	run.Turns = 50_000 // a few seconds of work
 	err := export.Trace(&trace, run)
 	return trace.String(), err
@@ -213,14 +214,14 @@ func (f *Figure) export(format wire.Format) (any, error) {
 
 // report adds where the run is, and what has happened in it.
 func (s *session) report(reply Reply) {
-	reply["at"] = float64(s.script.Player.Run.World().Now()) / 1000
+	reply["at"] = float64(s.play.Run.World().Now()) / 1000
 	reply["place"] = s.readerPlace()
 	s.reportPlayback(reply)
-	if !s.script.Player.Replaying() {
+	if !s.play.Replaying() {
 		reply["link"] = s.Link()
 	}
 	var notices []any
-	for _, n := range append(s.notices.Read(s.script.Player.Run, &lesson.Progress{}, &view.Course{}), s.script.Player.LinkNotices()...) {
+	for _, n := range append(s.notices.Read(s.play.Run, &lesson.Progress{}, &view.Course{}), s.play.LinkNotices()...) {
 		notices = append(notices, n.EmbedDetail())
 	}
 	reply["notices"] = notices

@@ -1,5 +1,5 @@
-// Package action defines what a button, a menu item or a gesture asks for. An action is a value that the wrapper carries
-// out: the simulator page, or a figure in a document.
+// Package action defines what a button, a menu item or a gesture asks for. An action is a value that the wrapper
+// carries out: the simulator page, or a figure in a document.
 package action
 
 import "github.com/etcdscope/etcdscope/web/wire"

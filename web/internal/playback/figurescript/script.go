@@ -65,8 +65,11 @@ type progress struct {
 }
 
 // BuiltIn are the controls that need no script.
-var BuiltIn = []string{"put", "get", "del", "compact", "defrag", "crash", "partition", "load", "play", "console",
-	"back", "scrub", "repeat", "rerun", "commands", "autoplay"}
+var BuiltIn = slices.Concat(Requests, []string{"compact", "defrag", "crash", "partition", "load", "play", "console",
+	"back", "scrub", "repeat", "rerun", "commands", "autoplay"})
+
+// Requests are those of them that share a form with a key and a value.
+var Requests = []string{"put", "get", "del"}
 
 // Load gives the script its program. The script's own title, view and controls apply where the Spec has none.
 func (sc *Script) Load(spec Spec, p *Program) error {
@@ -91,7 +94,8 @@ func (sc *Script) Load(spec Spec, p *Program) error {
 	sc.Controls = strings.Fields(strings.ReplaceAll(sc.Spec.Controls, ",", " "))
 	for _, name := range sc.Controls {
 		if !slices.Contains(BuiltIn, name) {
-			return controlsLine.mistake(tr.T("Unknown control %q. The controls are: %s.", name, strings.Join(BuiltIn, ", ")))
+			all := strings.Join(BuiltIn, ", ")
+			return controlsLine.mistake(tr.T("Unknown control %q. The controls are: %s.", name, all))
 		}
 	}
 	if err := sc.Show(sc.Spec.View); err != nil {

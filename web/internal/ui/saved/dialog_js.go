@@ -65,7 +65,7 @@ func (k *Keeper) OpenSaved(id string) {
 // Delete deletes a run from the list.
 func (k *Keeper) Delete(id string) {
 	i := k.index(id)
-	if i < 0 { // A double click has asked twice.
+	if i < 0 {
 		return
 	}
 	deleted := k.list.runs[i]
@@ -86,7 +86,7 @@ func (k *Keeper) Restore() {
 
 func (k *Keeper) rename(id, name string) {
 	i := k.index(id)
-	if i < 0 { // It has been deleted while its name was being edited.
+	if i < 0 {
 		return
 	}
 	r := &k.list.runs[i]
