@@ -83,13 +83,13 @@ func huntAll(sample []mutant, tests []*test, root string) int {
 	inParallel(len(sample), func(i int) {
 		m := sample[i]
 		catcher, tried := hunt(tests, i+1)
-		if catcher == nil {
+		if catcher == "" {
 			fmt.Printf("SURVIVED %s:%d: %s (%d tests reach it)\n", m.file, m.line, m.change, tried)
 			return
 		}
 		caught.Add(1)
-		dir := strings.TrimPrefix(catcher.dir, root+string(os.PathSeparator))
-		fmt.Printf("caught   %s:%d: %s (by %s in %s)\n", m.file, m.line, m.change, catcher.name, dir)
+		catcher = strings.Replace(catcher, root+string(os.PathSeparator), "", 1)
+		fmt.Printf("caught   %s:%d: %s (by %s)\n", m.file, m.line, m.change, catcher)
 	})
 	return int(caught.Load())
 }

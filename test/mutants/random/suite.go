@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"go/parser"
 	"go/token"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -22,7 +24,7 @@ import (
 
 // A test that takes this much longer with a mutant has hung, and so has caught it.
 const (
-	hangFactor = 10
+	hangFactor = 4
 	hangMargin = 30 * time.Second
 )
 
@@ -116,24 +118,31 @@ func buildTests(packages []goPackage, overlay, scratch string) (tests []*test, e
 	return tests, nil
 }
 
-// passes runs a test in a process of its own, so that it also reaches what other tests would have cached for it.
-func (t *test) passes(limit time.Duration, variable, value string) bool {
+// runTests runs some tests of one binary, and returns their output if they fail.
+func runTests(tests []*test, limit time.Duration, variable, value string) (passed bool, output string) {
+	var names []string
+	for _, t := range tests {
+		names = append(names, t.name)
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
-	command := exec.CommandContext(ctx, t.binary, "-test.run", "^"+t.name+"$", "-test.failfast")
-	command.Dir = t.dir
+
+	command := exec.CommandContext(ctx, tests[0].binary, "-test.run", "^("+strings.Join(names, "|")+")$", "-test.failfast")
+	command.Dir = tests[0].dir
 	command.Env = append(os.Environ(), variable+"="+value)
-	return command.Run() == nil
+	command.WaitDelay = time.Second // A program that the test has started may hold on to the output.
+	printed, err := command.CombinedOutput()
+	return err == nil || errors.Is(err, exec.ErrWaitDelay), string(printed)
 }
 
-// survey runs every test without a mutant, to learn which mutants it reaches. It returns the tests that pass, fastest
-// first. The others could not tell a mutant from the original.
+// survey runs every test without a mutant, to learn which mutants it reaches. Each has a process of its own, so that it
+// also reaches what another test would have cached for it. It returns the tests that pass, fastest first.
 func survey(tests []*test, scratch string) []*test {
 	inParallel(len(tests), func(i int) {
 		t := tests[i]
 		log := filepath.Join(scratch, strconv.Itoa(i)+".log")
 		began := time.Now()
-		if !t.passes(maxTestTime, toggle.LogVariable, log) {
+		if passed, _ := runTests(tests[i:i+1], maxTestTime, toggle.LogVariable, log); !passed {
 			fmt.Printf("left out, because it fails without a mutant: %s in %s\n", t.name, t.dir)
 			return
 		}
@@ -150,16 +159,46 @@ func survey(tests []*test, scratch string) []*test {
 	return useful
 }
 
-// hunt runs the tests that reach a mutant until one fails. It returns that one, or nil, and how many it has run.
-func hunt(tests []*test, mutant int) (catcher *test, tried int) {
+// batches returns the tests that reach a mutant, grouped by binary, so that they can share their fixtures again.
+func batches(tests []*test, mutant int) (all [][]*test) {
 	for _, t := range tests {
 		if !slices.Contains(t.reaches, mutant) {
 			continue
 		}
-		tried++
-		if !t.passes(hangFactor*t.duration+hangMargin, toggle.ActiveVariable, strconv.Itoa(mutant)) {
-			return t, tried
+		i := slices.IndexFunc(all, func(batch []*test) bool { return batch[0].binary == t.binary })
+		if i < 0 {
+			i = len(all)
+			all = append(all, nil)
 		}
+		all[i] = append(all[i], t)
 	}
-	return nil, tried
+	slices.SortStableFunc(all, func(a, b []*test) int { return cmp.Compare(durationOf(a), durationOf(b)) })
+	return all
+}
+
+func durationOf(batch []*test) (total time.Duration) {
+	for _, t := range batch {
+		total += t.duration
+	}
+	return total
+}
+
+var failedTest = regexp.MustCompile(`--- FAIL: (\w+)`)
+
+// hunt runs the tests that reach a mutant until one fails. It returns what has caught the mutant, or "", and how many
+// tests it has tried.
+func hunt(tests []*test, mutant int) (catcher string, tried int) {
+	for _, batch := range batches(tests, mutant) {
+		tried += len(batch)
+		limit := hangFactor*durationOf(batch) + hangMargin
+		passed, output := runTests(batch, limit, toggle.ActiveVariable, strconv.Itoa(mutant))
+		if passed {
+			continue
+		}
+		if name := failedTest.FindStringSubmatch(output); name != nil {
+			return name[1] + " in " + batch[0].dir, tried
+		}
+		return "a crash or a hang in " + batch[0].dir, tried
+	}
+	return "", tried
 }
