@@ -175,10 +175,14 @@ func TestDocumentsNameWhatExists(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	tests, err := os.ReadFile(filepath.Join(root, "test/README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, r := range rooms(t) {
 		parts := strings.Split(r.path, "/")
-		if top := path.Join(parts[:min(2, len(parts))]...); !listed(top, string(plan)) {
-			t.Errorf("ARCHITECTURE.md does not list the package %s", top)
+		if top := path.Join(parts[:min(2, len(parts))]...); !listed(top, string(plan)+string(tests)) {
+			t.Errorf("neither ARCHITECTURE.md nor test/README.md lists the package %s", top)
 		}
 		report(t, checkComments(&in, r))
 	}
