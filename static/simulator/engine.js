@@ -3,6 +3,7 @@
 import '../motion.js';
 import { Paint } from '../paint.js';
 import { fileURL, isSingleFile, loadScript } from '../site/files.js';
+import { decimalSeparator } from '../site/settings.js';
 
 /** @typedef {import('./screen.js').Screen} Screen */
 /** @typedef {(t: import('../site/texts.js').Translate) => string[]} Failure */
@@ -43,7 +44,7 @@ function showDownload({ got, packed, sent, took }) {
   for (const screen of screens) {
     screen.showProgress(t => {
       /** @param {number} bytes */
-      const megabytes = bytes => (bytes / 1e6).toFixed(1).replace('.', screen.catalog?.language === 'vi' ? ',' : '.');
+      const megabytes = bytes => (bytes / 1e6).toFixed(1).replace('.', decimalSeparator(screen.catalog?.language));
       if (!share) return t('Loading the simulator: %s MB', megabytes(got));
 
       const done = megabytes(share * (sent || total));

@@ -2,7 +2,15 @@
 // the attributes of <html>.
 import { format } from './texts.js';
 
-export const languages = ['en', 'vi'];
+/* global LANGUAGES */
+/** @type {{code: string, decimalComma: boolean}[]} from internal/base/locale */
+// @ts-expect-error internal/publish/frontend defines it.
+const locales = LANGUAGES;
+
+export const languages = locales.map(({ code }) => code);
+
+/** @param {string | undefined} code */
+export const decimalSeparator = code => locales.find(locale => locale.code === code)?.decimalComma ? ',' : '.';
 
 const html = document.documentElement;
 

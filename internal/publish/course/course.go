@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/publish/layout"
 	"github.com/etcdscope/etcdscope/internal/publish/search"
 	"github.com/etcdscope/etcdscope/internal/publish/thumbnail"
@@ -65,7 +66,7 @@ func read(module fs.FS, id string) (*Lesson, error) {
 	l := &Lesson{File: file, About: about, Number: about.Path, prose: map[string]*lesson.Prose{}}
 	l.Picture = sync.OnceValues(func() (scene.Picture, error) { return thumbnail.Draw(file) })
 
-	for _, language := range layout.Languages {
+	for _, language := range locale.Languages {
 		text, err := fs.ReadFile(module, "lessons/"+language.Code+"/"+id+".txt")
 		if errors.Is(err, fs.ErrNotExist) {
 			text, err = fs.ReadFile(module, "lessons/en/"+id+".txt")
@@ -132,7 +133,7 @@ func (l *Lesson) SearchEntry(code string) search.Entry {
 func (c Course) Titles() layout.Translations {
 	titles := layout.Translations{}
 	for _, l := range c {
-		for _, language := range layout.Languages[1:] {
+		for _, language := range locale.Languages[1:] {
 			titles.Add(language.Code, l.Title(), l.prose[language.Code].Title)
 		}
 	}

@@ -48,7 +48,7 @@ var styleSheets = map[string]string{
 	"snapshot.css": "styles/snapshot.css",
 }
 
-// copies are published as they are.
+// copies are published as they are, and so is each language's catalog.
 var copies = map[string]string{
 	"icon.svg":                        "icon.svg",
 	"inter-latin.woff2":               "styles/fonts/inter-latin.woff2",
@@ -57,5 +57,4 @@ var copies = map[string]string{
 	"jetbrains-mono-vietnamese.woff2": "styles/fonts/jetbrains-mono-vietnamese.woff2",
 	"snapshot-sample.bin":             "snapshot/sample.bin",
 	"snapshot-sha256.wasm":            "snapshot/sha256.wasm",
-	"vi.po":                           "vi.po",
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/evanw/esbuild/pkg/api"
 
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
@@ -31,8 +32,12 @@ func (b *Bundle) options(entries map[string]string) api.BuildOptions {
 			"regexp-unicode-property-escapes": true,  // esbuild asks for the latest version of Unicode.
 		},
 		LogOverride: map[string]api.LogLevel{"unsupported-regexp": api.LogLevelError}, // It cannot rewrite those.
-		Define: map[string]string{"PUBLISHED_NAMES": literal(b.names), "BINARY_SIZES": literal(b.sizes),
-			"BLOCK_PATTERNS": literal(codeblock.Patterns)},
+		Define: map[string]string{
+			"PUBLISHED_NAMES": literal(b.names),
+			"BINARY_SIZES":    literal(b.sizes),
+			"BLOCK_PATTERNS":  literal(codeblock.Patterns),
+			"LANGUAGES":       literal(locale.Languages),
+		},
 	}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		output := strings.TrimSuffix(b.Name(name), path.Ext(name))

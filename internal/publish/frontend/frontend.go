@@ -15,6 +15,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 )
 
 // Other sites load these scripts, so their names never have a hash.
@@ -58,12 +60,8 @@ func Build(root string, mode Mode, binaries map[string][]byte) (*Bundle, error) 
 		b.add(name, content)
 		b.sizes[name] = len(content)
 	}
-	for name, source := range copies {
-		content, err := os.ReadFile(filepath.Join(static, source))
-		if err != nil {
-			return nil, err
-		}
-		b.add(name, content)
+	if err := b.addCopies(); err != nil {
+		return nil, err
 	}
 	if err := b.addStyleSheets(); err != nil {
 		return nil, err
@@ -76,6 +74,23 @@ func (b *Bundle) Name(file string) string { return cmp.Or(b.names[file], file) }
 
 // Imports returns the published names of the files that a module needs before it can run.
 func (b *Bundle) Imports(module string) []string { return b.imports[b.Name(module)] }
+
+func (b *Bundle) addCopies() error {
+	sources := maps.Clone(copies)
+	for _, l := range locale.Languages[1:] {
+		catalog := l.Code + ".po"
+		sources[catalog] = catalog
+	}
+
+	for name, source := range sources {
+		content, err := os.ReadFile(filepath.Join(b.static, source))
+		if err != nil {
+			return err
+		}
+		b.add(name, content)
+	}
+	return nil
+}
 
 func (b *Bundle) add(name string, content []byte) {
 	if b.Mode == Published {

@@ -1,13 +1,16 @@
 package guide
 
-import "path"
+import (
+	"path"
+
+	"github.com/etcdscope/etcdscope/internal/base/locale"
+)
 
 // language holds the words that the generator adds to the pages. They are not in the page's catalog, which every
 // visitor of the simulator downloads.
 type language struct {
-	Code, Name   string
-	Fonts        []string // to preload, so that the text does not reflow
-	DecimalComma bool     // 1.234,5 instead of 1,234.5
+	locale.Language
+	Fonts []string // to preload, so that the text does not reflow
 
 	GuideTitle, ChapterKicker, Minutes, RealCluster                     string
 	Contents, Chapters, Reference, TryLessons, Pager, Previous, Next    string
@@ -19,10 +22,12 @@ type language struct {
 	Rehearse, RehearseLabels                                            string
 }
 
+// languages are those that the guide has been translated into, which may be fewer than the site has.
 var languages = []*language{english, vietnamese}
 
 var english = &language{
-	Code: "en", Name: "English", Fonts: []string{"inter-latin.woff2", "jetbrains-mono-latin.woff2"},
+	Language: locale.Find("en"),
+	Fonts:    []string{"inter-latin.woff2", "jetbrains-mono-latin.woff2"},
 
 	GuideTitle: "How etcd works", ChapterKicker: "Chapter %d · %d min", Minutes: "%d min",
 	RealCluster: "On a real cluster",
@@ -53,8 +58,8 @@ var english = &language{
 }
 
 var vietnamese = &language{
-	Code: "vi", Name: "Tiếng Việt", DecimalComma: true,
-	Fonts: []string{"inter-latin.woff2", "inter-vietnamese.woff2", "jetbrains-mono-latin.woff2"},
+	Language: locale.Find("vi"),
+	Fonts:    []string{"inter-latin.woff2", "inter-vietnamese.woff2", "jetbrains-mono-latin.woff2"},
 
 	GuideTitle: "etcd hoạt động như thế nào", ChapterKicker: "Chương %d · %d phút", Minutes: "%d phút",
 	RealCluster: "Trên cụm thật",

@@ -6,13 +6,9 @@ import (
 	"io/fs"
 
 	"github.com/chai2010/gettext-go/po"
+
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 )
-
-// Language is one of the site's languages. static/site/settings.js lists the same ones.
-type Language struct{ Code, Name string }
-
-// Languages starts with English, which has no catalog.
-var Languages = []Language{{"en", "English"}, {"vi", "Tiếng Việt"}}
 
 // Translations maps a language's code, and then an English text, to its translation.
 type Translations map[string]map[string]string
@@ -27,7 +23,7 @@ func (t Translations) Add(code, english, translation string) {
 
 func readCatalogs(module fs.FS) (Translations, error) {
 	all := Translations{}
-	for _, l := range Languages[1:] {
+	for _, l := range locale.Languages[1:] {
 		name := "static/" + l.Code + ".po"
 		text, err := fs.ReadFile(module, name)
 		if err != nil {
@@ -65,7 +61,7 @@ func (r *rendering) translate(text string) string {
 }
 
 func (r *rendering) include(text string) {
-	for _, l := range Languages[1:] {
+	for _, l := range locale.Languages[1:] {
 		r.used.Add(l.Code, text, r.lookUp(l.Code, text))
 	}
 }
@@ -75,7 +71,7 @@ func (r *rendering) TabTitle() string {
 	series := cmp.Or(r.Series, "etcdscope")
 	title := r.Title + " · " + series
 	if r.Language == "" {
-		for _, l := range Languages[1:] {
+		for _, l := range locale.Languages[1:] {
 			r.used.Add(l.Code, title, r.lookUp(l.Code, r.Title)+" · "+r.lookUp(l.Code, series))
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/publish/frontend"
 )
@@ -89,4 +90,4 @@ func (r *rendering) adapt(links []link) (adapted []link) {
 func (r *rendering) Code() string { return cmp.Or(r.Language, "en") }
 
 // Languages returns the choices of the language menu.
-func (r *rendering) Languages() []Language { return Languages }
+func (r *rendering) Languages() []locale.Language { return locale.Languages }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/publish/layout"
 	"github.com/etcdscope/etcdscope/internal/publish/starters"
 )
@@ -14,7 +15,7 @@ func (s *Site) addEditor(p layout.Page) error {
 	var english []starters.Starter
 	var data any
 	p.Translations = layout.Translations{}
-	for _, language := range layout.Languages {
+	for _, language := range locale.Languages {
 		templates, templatesErr := starters.Templates(s.course, language.Code)
 		lecture, lectureErr := starters.Lecture(s.module, s.course, language.Code)
 		if err := errors.Join(templatesErr, lectureErr); err != nil {

@@ -5,18 +5,18 @@ import (
 	"path"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
-	"github.com/etcdscope/etcdscope/internal/publish/layout"
 	"github.com/etcdscope/etcdscope/internal/publish/search"
 )
 
 // addIndexes adds the files that list the whole site: the sitemap, and a search index for each language.
 func (s *Site) addIndexes() {
 	s.addReference("sitemap.xml", s.sitemap)
-	for _, l := range layout.Languages {
+	for _, l := range locale.Languages {
 		name := path.Join(guide.Dir, l.Code, "search.json")
-		if l == layout.Languages[0] {
+		if l == locale.Languages[0] {
 			name = path.Join(guide.Dir, "search.json")
 		}
 		s.addReference(name, func() ([]byte, error) { return s.searchIndex(name, l.Code) })

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
 	"github.com/etcdscope/etcdscope/internal/publish/frontend"
@@ -53,7 +54,7 @@ func (s *Site) addSimulatorPage(p layout.Page, markup []byte, lesson string) {
 		"Run “etcdscope serve”, or put this folder on a web server."}
 
 	screens := map[string]func() (screen, error){}
-	for _, l := range layout.Languages {
+	for _, l := range locale.Languages {
 		prerender := sync.OnceValues(func() (screen, error) { return s.prerender(markup, lesson, l.Code) })
 		screens[l.Code] = prerender
 		if s.layout.Bundle.Mode == frontend.SingleFile { // It has the engine from the start.

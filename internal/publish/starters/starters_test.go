@@ -7,8 +7,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/executor"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/publish/course"
-	"github.com/etcdscope/etcdscope/internal/publish/layout"
 	"github.com/etcdscope/etcdscope/web/figure"
 )
 
@@ -77,7 +77,7 @@ func proveCaptions(t *testing.T, id, text string) {
 }
 
 func TestTheTemplatesCaptionsAreTrue(t *testing.T) {
-	for _, language := range layout.Languages {
+	for _, language := range locale.Languages {
 		for _, s := range must(Templates(nil, language.Code)) {
 			t.Run(language.Code+"/"+s.ID, func(t *testing.T) { proveCaptions(t, s.ID, s.Script) })
 		}
@@ -90,7 +90,7 @@ func TestTheTemplatesCaptionsAreTrue(t *testing.T) {
 
 func TestTheLectureEndsEachStepAsItsLessonsDo(t *testing.T) {
 	lessons := must(course.Load(module))
-	for _, language := range layout.Languages {
+	for _, language := range locale.Languages {
 		parts := must(Lecture(module, lessons, language.Code))
 		if len(parts) != 9 {
 			t.Errorf("%s has %d parts", language.Code, len(parts))

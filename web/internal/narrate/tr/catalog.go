@@ -3,11 +3,11 @@ package tr
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/chai2010/gettext-go/plural"
 	"github.com/chai2010/gettext-go/po"
 
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 )
@@ -17,7 +17,7 @@ type Catalog struct {
 	forms  map[string][]string // by English template: its translation, or one for each plural form
 	plural func(count int) int
 
-	separators *strings.Replacer // nil: numbers stay in English notation
+	decimalComma bool // false: numbers stay in English notation
 }
 
 // Parse reads a gettext PO file. The empty text is English. Fuzzy and untranslated entries stay in English.
@@ -33,7 +33,8 @@ func Parse(text string) (*Catalog, error) {
 		return nil, errors.New("the catalog has no Language header")
 	}
 	language := file.MimeHeader.Language
-	c := &Catalog{make(map[string][]string, len(file.Messages)), plural.Formula(language), separators[language]}
+	decimalComma := locale.Find(language).DecimalComma
+	c := &Catalog{make(map[string][]string, len(file.Messages)), plural.Formula(language), decimalComma}
 	for i := range file.Messages {
 		switch m := &file.Messages[i]; {
 		case m.GetFuzzy():

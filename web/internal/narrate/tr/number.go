@@ -8,14 +8,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 )
 
-// separators replace the English ones, by a catalog's Language header. Other languages keep English notation.
-var separators = map[string]*strings.Replacer{"vi": strings.NewReplacer(",", ".", ".", ",")}
+var swapSeparators = strings.NewReplacer(",", ".", ".", ",")
 
 func (c *Catalog) number(english string) string {
-	if c == nil || c.separators == nil {
+	if c == nil || !c.decimalComma {
 		return english
 	}
-	return c.separators.Replace(english)
+	return swapSeparators.Replace(english)
 }
 
 // fractional is a float64 argument, which is converted after its verb has formatted it.

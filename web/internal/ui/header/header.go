@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -115,7 +116,7 @@ func siteItems(s Site) []h.Node {
 		return h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Home+path), h.Attr("target", "_blank"), label)
 	}
 	settings := menu.Group("", menu.Item(tr.T("Switch between light and dark"), action.ToggleTheme))
-	for _, l := range widget.Languages {
+	for _, l := range locale.Languages {
 		settings.Add(menu.Choice(l.Name, action.Language{Code: l.Code}, l.Code == s.Language, h.Attr("lang", l.Code)))
 	}
 	return h.List(

@@ -3,6 +3,7 @@ package widget
 
 import (
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -153,15 +154,9 @@ func Stages(stages []wire.Stage) h.Node {
 		legend)
 }
 
-// Language is a language of the page, with its own name for itself. static/site/settings.js lists the same ones.
-type Language struct{ Code, Name string }
-
-// Languages lists the languages.
-var Languages = []Language{{"en", "English"}, {"vi", "Tiếng Việt"}}
-
 // LanguageButtons returns a button for each language.
 func LanguageButtons() (list []h.Node) {
-	for _, l := range Languages {
+	for _, l := range locale.Languages {
 		list = append(list, h.Button(action.Language{Code: l.Code}, h.Class("quiet"), h.Attr("lang", l.Code), l.Name))
 	}
 	return list
