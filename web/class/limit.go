@@ -3,6 +3,7 @@ package class
 import (
 	"time"
 
+	"github.com/etcdscope/etcdscope/internal/base/classlimit"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -13,18 +14,18 @@ const (
 	// ResultsKept is how long after its start a class keeps the students' runs and answers.
 	ResultsKept = 30 * 24 * time.Hour
 
-	lasts      = 8 * time.Hour
+	lasts      = classlimit.Duration
 	lastsAlone = 30 * time.Minute // without a teacher
 
 	teacherBytesMax = 256 << 10 // of a message of the teacher's: a run with all its commands
 	studentBytesMax = 16 << 10  // of a student's: a run to be sent
 	momentBytesMax  = 240 << 10 // of the teacher's run, so that it has room in a message
-	keyBytesMax     = 64
-	nameBytesMax    = 96 // 30 characters of up to three bytes
+	keyBytesMax     = classlimit.KeyBytes
+	nameBytesMax    = classlimit.NameBytes
 	idBytesMax      = 32
 
 	optionsMax       = 10
-	questionBytesMax = 500 // of the question, and of each option
+	questionBytesMax = classlimit.QuestionBytes
 	choicesMax       = 2000
 	pollsBytesMax    = 128 << 10 // of all earlier questions together
 	askIDsMax        = 100       // of earlier Ask requests, kept to recognize one that is sent again

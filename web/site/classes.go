@@ -9,6 +9,8 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/classlimit"
 )
 
 // Rooms is where a host has classes (web/class). Pages reach them at /api/classes/{code}/live, by a WebSocket, which is
@@ -30,19 +32,13 @@ func (h KeyHash) Is(key string) bool {
 	return subtle.ConstantTimeCompare(sum[:], h[:]) == 1
 }
 
-// codeLetters are those of a class's code: none looks like another.
-const (
-	codeLetters = "23456789ACDEFGHJKMNPQRTVWXY"
-	codeLength  = 5
-)
-
 func newCode() string {
 	var code []byte
-	for len(code) < codeLength {
+	for len(code) < classlimit.CodeLength {
 		var b [1]byte
 		_, _ = rand.Read(b[:]) // it never fails
-		if n := int(b[0]); n < 256-256%len(codeLetters) {
-			code = append(code, codeLetters[n%len(codeLetters)])
+		if n := int(b[0]); n < 256-256%len(classlimit.CodeLetters) {
+			code = append(code, classlimit.CodeLetters[n%len(classlimit.CodeLetters)])
 		}
 	}
 	return string(code)
@@ -80,7 +76,7 @@ func (s *site) openClass(w http.ResponseWriter, r *http.Request) error {
 // joinClass leads to the page, which finds the code in its address.
 func (s *site) joinClass(w http.ResponseWriter, r *http.Request) error {
 	code := strings.ToUpper(r.PathValue("code"))
-	if len(code) != codeLength || strings.Trim(code, codeLetters) != "" {
+	if len(code) != classlimit.CodeLength || strings.Trim(code, classlimit.CodeLetters) != "" {
 		return &Failure{Status: http.StatusNotFound, Code: "no_class", Message: "This is not a valid class code."}
 	}
 	http.Redirect(w, r, s.home(r)+"#class="+code, http.StatusFound)

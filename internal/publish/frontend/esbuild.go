@@ -36,6 +36,7 @@ func (b *Bundle) options(entries map[string]string) api.BuildOptions {
 			"PUBLISHED_NAMES": literal(b.names),
 			"BINARY_SIZES":    literal(b.sizes),
 			"BLOCK_PATTERNS":  literal(codeblock.Patterns),
+			"CLASS_CONSTANTS": literal(ClassConstants()),
 			"LANGUAGES":       literal(locale.Languages),
 		},
 	}
