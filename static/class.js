@@ -1,18 +1,19 @@
 // A class as a person sees it: a code to join by, the way to the teacher's run and back, questions, runs that students
 // send. It comes when somebody has a use for it. web/internal/ui/classroom encodes and decodes the messages, and
 // class-connection.js carries them.
-'use strict';
+import { codeLength, maxClassMs, maxKeyBytes, refusals, requestKinds } from './class/constants.js';
+import { Dialog, main } from './nodes.js';
+import { button, element } from './site/elements.js';
+
 (() => {
-  const kinds = { enter: 0, ask: 2, reveal: 3, close: 4, choose: 5, finish: 5, send: 6 }; // of web/class/message.go
-  const longestClass = 8 * 3600 * 1000; // ms, as in web/class/limit.go
+  const kinds = { ...requestKinds, finish: requestKinds.choose }; // A finished lesson answers the poll that sent it.
+  const classLink = new RegExp(`^#class=(\\w{${codeLength}})(?:&key=(\\w{1,${maxKeyBytes}}))?$`);
 
   // --- nodes
 
-  const { el, button, main, Dialog } = window.Nodes;
-
   // Shows other nodes in a box, if they differ. The focus stays where it was.
   function fill(box, ...nodes) {
-    const next = el('div', null, nodes);
+    const next = element('div', {}, nodes);
     if (next.innerHTML === box.innerHTML) return;
     const at = [...box.querySelectorAll('button')].indexOf(document.activeElement);
     box.replaceChildren(...next.childNodes);
@@ -98,7 +99,7 @@
 
     // Takes in the state of the room. Returns false if the page has left it.
     function update(a) {
-      const gone = a.code === 'no-class' && !a.rejected;
+      const gone = a.code === refusals.noClass && !a.rejected;
       const refusal = a.refused && host.lookup(a.refused); // the server only speaks English
       if (gone || a.closed && !me.teacher) {
         const unconfirmed = !me.teacher && me.outbox.length > 0;
@@ -106,7 +107,7 @@
         return end(unconfirmed ? t('The class ended before your work was confirmed. Your run is still here.')
           : gone ? refusal : t('The class has ended. You can keep exploring this run on your own.'));
       }
-      if (['version', 'full'].includes(a.code)) return end(refusal);
+      if ([refusals.wrongVersion, refusals.full].includes(a.code)) return end(refusal);
       if (me.teacher && !a.teacher) return end(t('This teacher link is not valid. Copy the whole link and try again.'));
       const overtaken = a.term > me.term || a.term === me.term && !seen.entering;
       if (me.leads && overtaken) { // The teacher has moved to another device, so this one follows.
@@ -116,9 +117,9 @@
         return false;
       }
       // A page that is told it was superseded, and still leads, has raised its term since.
-      const resend = a.code === 'not-whole' || a.code === 'superseded';
+      const resend = a.code === refusals.notWhole || a.code === refusals.superseded;
       if (me.leads && (seen.entering || resend)) wants.lead(me.term);
-      if (a.code === 'too-fast') { // The outbox tries again. A teacher's requests must stay in order.
+      if (a.code === refusals.tooFast) { // The outbox tries again. A teacher's requests must stay in order.
         if (!me.teacher) outbox.postpone(a.rejected);
       } else if (a.refused && !resend) {
         // The room does not read the ID of a message that is too long. A student only sends what is in the outbox.
@@ -228,14 +229,14 @@
 
     // --- what is seen: a line, and the question below it
 
-    const state = el('p', { role: 'status' }), doing = el('div', { class: 'row doing' });
-    const asked = el('div', { class: 'poll' });
-    const spoken = el('p', { class: 'sr', role: 'status' }); // the question, for who does not see it come
-    const delivered = el('p', { class: 'delivery', role: 'status' });
+    const state = element('p', { role: 'status' }), doing = element('div', { className: 'row doing' });
+    const asked = element('div', { className: 'poll' });
+    const spoken = element('p', { className: 'sr', role: 'status' }); // the question, for who does not see it come
+    const delivered = element('p', { className: 'delivery', role: 'status' });
     // A lesson on a phone has no room to spare, so the style sheet shows this line instead of all the rest.
-    const brief = el('div', { class: 'row brief' });
-    const bar = el('section', { class: 'class foldable' },
-      brief, el('div', { class: 'row full' }, state, doing), asked, delivered, spoken);
+    const brief = element('div', { className: 'row brief' });
+    const bar = element('section', { className: 'class foldable' },
+      brief, element('div', { className: 'row full' }, state, doing), asked, delivered, spoken);
     let unfolded = false; // the user has asked to see the rest
     const teaching = () => Boolean(me?.teacher && me.since && !seen.ended);
     const agenda = Agenda(host, part, modules, {
@@ -296,18 +297,18 @@
 
     // The one thing that matters most now, and the button that unfolds the rest.
     function summary(task, polling, answered) {
-      const line = (text, label = t('Details'), set = {}) => [el('span', null, text),
+      const line = (text, label = t('Details'), set = {}) => [element('span', {}, text),
         button(unfolded ? t('Hide') : label, () => fold(!unfolded),
-          { ...!unfolded && set, 'aria-expanded': String(unfolded) })];
+          { ...!unfolded && set, ariaExpanded: String(unfolded) })];
       if (unfolded || !me || seen.lost || seen.ended) return line(status(t, me, seen));
       if (seen.outcome) return line(seen.outcome);
       const heading = polling && questions.split(seen.question).heading;
       if (polling && (me.teacher || seen.shown)) return line(heading, t('Results'));
-      if (polling && !answered) return line(el('b', null, heading), t('Answer'), main);
+      if (polling && !answered) return line(element('b', {}, heading), t('Answer'), main);
       const taking = tallies().findLast(isOpen), finished = taking && hasFinished(taking);
       if (polling) return line([finished ? `✓ ${t('Finished')} · ` : '', delivery(t, me, seen, true).at(-1)]);
       if (me.teacher) return line(task ? finishedCount(task) : status(t, me, seen));
-      if (task && !isOpen(task) && !hasFinished(task)) return line(el('b', null, t('New lesson: %s', task.title)));
+      if (task && !isOpen(task) && !hasFinished(task)) return line(element('b', {}, t('New lesson: %s', task.title)));
       return line(finished ? ['✓ ', t('Finished')] : withCode(me.code, t('Class %s', me.code)));
     }
 
@@ -324,14 +325,14 @@
     const finishedCount = task => t('%d of %d have finished', task.finished, task.students);
 
     const standing = task => me.teacher
-      ? el('span', null, finishedCount(task), task.names.length > 0 && ': ' + task.names.join(', '))
-      : hasFinished(task) ? el('span', null, '✓ ', t('Finished'))
-        : isOpen(task) ? el('span', null, t('In progress'))
+      ? element('span', {}, finishedCount(task), task.names.length > 0 && ': ' + task.names.join(', '))
+      : hasFinished(task) ? element('span', {}, '✓ ', t('Finished'))
+        : isOpen(task) ? element('span', {}, t('In progress'))
           : button(t('Start'), () => work.starting(task, me.name),
-            { ...main, 'aria-label': t('Start: %s', task.title) });
+            { ...main, ariaLabel: t('Start: %s', task.title) });
 
-    const assigned = task => el('div', { class: 'row assignment' },
-      el('b', null, me.teacher || isOpen(task) || hasFinished(task) ? task.title : t('New lesson: %s', task.title)),
+    const assigned = task => element('div', { className: 'row assignment' },
+      element('b', {}, me.teacher || isOpen(task) || hasFinished(task) ? task.title : t('New lesson: %s', task.title)),
       standing(task), me.teacher && button(t('Close'), () => act('ask')));
 
     function start(task, name) {
@@ -442,7 +443,7 @@
       if (canRepeat) lines.push(t('Voting is closed. To vote again, press “Ask a question”.'));
       return ['', ...lines];
     }
-    const planButton = () => button(t('Class plans'), () => { close(); agenda.pick(); }, { 'data-plans': true });
+    const planButton = () => button(t('Class plans'), () => { close(); agenda.pick(); }, { 'data-plans': '' });
 
     const work = Work(host, tasks, { ask: poll, start, standing, download, dialog, close, runs: () => seen.runs,
       sendRun: name => host.send(name, wants.link()), warning: wants.warning });
@@ -490,7 +491,7 @@
     // --- a link to a class, or the reload of a page that is in one
 
     function arrive() {
-      const [, typed, key] = location.hash.match(/^#class=(\w{5})(?:&key=(\w{1,64}))?$/) || [];
+      const [, typed, key] = location.hash.match(classLink) || [];
       const code = typed?.toUpperCase();
       if (key) {
         history.replaceState(history.state, '', '#class=' + code); // The address bar may be on a projector.
@@ -537,7 +538,7 @@
       /^#(v=|own=|walkthrough=|lesson\/)/.test(location.hash) ||
       Boolean(host.site && !location.hash && 'opens' in host.root.dataset);
     if (reloaded) enter({ ...reloaded, leads: Boolean(reloaded.leads) && hasRun });
-    else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
+    else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < maxClassMs);
     if (me && !me.ended && host.site && host.currentPage()) host.explores(); // The user has gone to a lesson's page.
     arrive();
     noticeLesson();

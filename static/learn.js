@@ -1,12 +1,14 @@
 // What stands beside lessons: the quiz, a person's results, and a lesson as one text. It comes when somebody asks for
 // one of them. Questions and texts are files under lessons/; results stay in the browser until their owner sends them.
-'use strict';
+import { maxNameLength } from './class/constants.js';
+import { Dialog, field, foot, form, linkbox, main, note, parts, Storage } from './nodes.js';
+import { button, element } from './site/elements.js';
+
 window.Learn = (host, part) => {
-  const { el, button, main, field, foot, note, form, linkbox, parts } = window.Nodes;
-  const { dialog, close } = window.Nodes.Dialog(part, 'learn'), { remembered, remember } = window.Nodes.Storage(host);
+  const { dialog, close } = Dialog(part, 'learn'), { remembered, remember } = Storage(host);
   const t = host.translate;
   const lines = text => text.split(/\r?\n/).filter(line => line.trim() && line[0] !== '#');
-  const inline = text => text.split('`').map((piece, i) => i % 2 ? el('code', null, piece) : piece);
+  const inline = text => text.split('`').map((piece, i) => i % 2 ? element('code', {}, piece) : piece);
   const done = () => button(t('Close'), close);
 
   // The questions, each with its options, the reason for the right one, and the lesson that shows it.
@@ -35,9 +37,10 @@ window.Learn = (host, part) => {
     const places = list.map(q => shuffled(q.options));
     function ask(n) {
       const i = order[n], q = list[i];
-      const option = k => el('label', { class: 'choice' },
-        el('input', { type: 'radio', name: 'answer', value: k, required: true, checked: answers[i] === String(k) }),
-        el('div', null, inline(q.options[k].text)));
+      const option = k => element('label', { className: 'choice' },
+        element('input', { type: 'radio', name: 'answer', value: k, required: true,
+          defaultChecked: answers[i] === String(k) }),
+        element('div', {}, inline(q.options[k].text)));
       dialog(round === 'before' ? t('Quiz before the lessons') : t('Quiz after the lessons'), form(data => {
         answers[i] = data.get('answer');
         const last = n + 1 === list.length;
@@ -46,9 +49,9 @@ window.Learn = (host, part) => {
         remember('quiz.' + round, answers.join(''));
         show(list, mine(), language, true);
       }, note(t('Question %d of %d', n + 1, list.length)),
-      el('fieldset', { class: 'asks' }, el('legend', null, inline(q.text)),
-        el('div', { class: 'choices' }, places[i].map(option))),
-      foot(el('button', main, t('Next')), n > 0 && button(t('Back'), () => ask(n - 1)),
+      element('fieldset', { className: 'asks' }, element('legend', {}, inline(q.text)),
+        element('div', { className: 'choices' }, places[i].map(option))),
+      foot(element('button', main, t('Next')), n > 0 && button(t('Back'), () => ask(n - 1)),
         button(t('Finish later'), close))));
     }
     ask(Math.max(0, order.findIndex(i => answers[i] === '-')));
@@ -68,29 +71,32 @@ window.Learn = (host, part) => {
       throw new Error(t('This results link is damaged, or is for another version of the quiz. Ask for a new one.'));
     const points = answers => !answers ? t('not taken')
       : t('%d of %d', list.filter((q, i) => q.options[answers[i]].right).length, list.length);
-    const answer = (when, o) => o && el('p', null, el('b', { class: o.right ? 'good' : 'wrong' }, o.right ? '✓ ' : '✕ ',
-      when), ' ', inline(o.text));
-    const reason = q => el('p', { class: 'reason' }, el('b', null, t('Right answer:')), ' ',
+    const answer = (when, o) => o && element('p', {},
+      element('b', { className: o.right ? 'good' : 'wrong' }, o.right ? '✓ ' : '✕ ', when), ' ', inline(o.text));
+    const reason = q => element('p', { className: 'reason' }, element('b', {}, t('Right answer:')), ' ',
       inline(q.options.find(o => o.right).text), '. ', inline(q.why), ' ',
-      button(t('Lesson: %s', q.title), () => { close(); host.perform('take ' + q.lesson); }, { class: 'link' }));
+      button(t('Lesson: %s', q.title), () => { close(); host.perform('take ' + q.lesson); }, { className: 'link' }));
     const all = lessons.split(',').filter(Boolean), golf = all.filter(id => id.includes(':'));
-    const fact = (name, value) => el('div', null, el('dt', null, name), el('dd', null, value || t('none')));
+    const fact = (name, value) => element('div', {}, element('dt', {}, name), element('dd', {}, value || t('none')));
     dialog(own ? t('My results') : t('Shared results'),
-      el('dl', { class: 'scores' }, fact(t('Quiz before'), points(before)), fact(t('Quiz after'), points(after)),
+      element('dl', { className: 'scores' },
+        fact(t('Quiz before'), points(before)), fact(t('Quiz after'), points(after)),
         fact(t('Lessons completed'), all.filter(id => !golf.includes(id)).join(', ')),
         fact(t('Faults used in golf levels'), golf.join(', ').replaceAll(':', ': '))),
       own && [note(t('Your results are stored in this browser. Anyone with this link can see them.')),
         linkbox(t, host.home + link)],
       own && host.attending?.() && sending(link),
-      before && el('ol', { class: 'answers' }, list.map((q, i) => el('li', null, el('b', null, inline(q.text)),
+      before && element('ol', { className: 'answers' }, list.map((q, i) => element('li', {},
+        element('b', {}, inline(q.text)),
         answer(t('Before:'), q.options[before[i]]), answer(t('After:'), q.options[after[i]]), reason(q)))),
       foot(done(),
         own && button(before ? t('Take the quiz again') : t('Take the quiz'), () => host.extra('quiz', language))));
   }
 
-  const sending = link => form(data => { host.send(data.get('name'), link); close(); }, el('div', { class: 'row' },
-    field(t('Your name (optional)'), { name: 'name', maxlength: 30 }),
-    el('button', null, t('Send to the teacher'))));
+  const sending = link => form(data => { host.send(data.get('name'), link); close(); },
+    element('div', { className: 'row' },
+      field(t('Your name (optional)'), { name: 'name', maxLength: maxNameLength }),
+      element('button', {}, t('Send to the teacher'))));
 
   const results = async (language, link) => show(await questions(language), link || mine(), language, !link);
 
@@ -99,15 +105,15 @@ window.Learn = (host, part) => {
   async function transcript(language, id) {
     const [logic, prose] = (await host.read([`lessons/${id}.txt`, `lessons/${language}/${id}.txt`])).map(parts);
     const texts = pattern => [...prose].filter(([name]) => pattern.test(name)).map(([, text]) => inline(text));
-    const section = (title, pattern, list) => texts(pattern).length > 0 && [title && el('h3', null, title),
-      list ? el('ol', null, texts(pattern).map(text => el('li', null, text)))
-        : texts(pattern).map(text => el('p', null, text))];
+    const section = (title, pattern, list) => texts(pattern).length > 0 && [title && element('h3', {}, title),
+      list ? element('ol', {}, texts(pattern).map(text => element('li', {}, text)))
+        : texts(pattern).map(text => element('p', {}, text))];
     const solution = (logic.get('solution') ?? '').replace(/^expect .*\r?\n?/gm, '')
       .replace(/^run (until )?(.*?)( within \S+)?$/gm,
         (_, until, what) => `# ${until ? t('Wait until: %s', what) : t('Wait %s', what)}`);
-    dialog(prose.get(''), el('div', { class: 'transcript' },
+    dialog(prose.get(''), element('div', { className: 'transcript' },
       section(t('Predict'), /^(observe|question)$/), section('', /^[A-Z]$/, true), section(t('Try it'), /^act$/),
-      section(t('Hints'), /^hint /, true), el('h3', null, t('A solution')), el('pre', null, solution),
+      section(t('Hints'), /^hint /, true), element('h3', {}, t('A solution')), element('pre', {}, solution),
       section(t('What you see'), /^stop /, true), section(t('Explanation'), /^(explain|real|source)$/),
       section(t('Go further'), /^vary$/)),
     foot(done(), button(t('Print'), () => print())));

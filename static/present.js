@@ -1,13 +1,9 @@
 // The presenter's view, for a projector: large, without what is still to come, moved by the keys of a clicker; and the
 // teacher's notes, in a window that the projector does not show.
-'use strict';
+import { element } from './site/elements.js';
+
 window.Presenter = (host, part) => {
   const remembered = what => { try { return localStorage.getItem('etcdscope.' + what); } catch { return null; } };
-  const make = (tag, set, ...kids) => {
-    const e = Object.assign(document.createElement(tag), set);
-    e.append(...kids);
-    return e;
-  };
   const presenting = () => host.root.hasAttribute('data-present');
 
   let stopped = () => {};
@@ -83,8 +79,8 @@ window.Presenter = (host, part) => {
     notesOpenedAt = performance.now();
     const w = window.open('', 'etcdscope-notes', 'popup,width=480,height=640');
     if (!w) return; // the browser says that it has kept a window from opening
-    const now = make('p'), also = make('p');
-    const text = make('textarea', { ariaLabel: host.translate('Notes'), value: remembered('notes') || '',
+    const now = element('p'), also = element('p');
+    const text = element('textarea', { ariaLabel: host.translate('Notes'), value: remembered('notes') || '',
       placeholder: host.translate('Your notes. Only you can see this window.') });
     text.oninput = () => {
       try { localStorage.setItem('etcdscope.notes', text.value); } catch { /* they last as long as the window */ }

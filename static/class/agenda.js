@@ -1,5 +1,7 @@
 // Lets a teacher pick a class plan and step through it, with or without a class. The page may be on a projector, so the
 // points to make appear only on request and in the notes.
+import { Dialog, foot, main, note, parts, Storage } from '../nodes.js';
+import { button, element } from '../site/elements.js';
 
 /**
  * @typedef {import('./plans.js').Plan} Plan
@@ -24,11 +26,11 @@
  * @param {Classroom} classroom
  */
 export function Agenda(host, part, { plans, tasks }, classroom) {
-  const { el, button, main, foot, note, parts, Dialog, Storage } = Reflect.get(window, 'Nodes');
   const t = host.translate, { dialog, close } = Dialog(part, 'agenda');
-  const summary = el('div', { class: 'agenda-step', role: 'status' });
-  const [overview, task, arrows] = ['overview', 'task', 'arrows'].map(name => el('div', { class: 'agenda-' + name }));
-  const bar = el('section', { class: 'agenda', hidden: true }, overview, summary, task, arrows);
+  const summary = element('div', { className: 'agenda-step', role: 'status' });
+  const [overview, task, arrows] = ['overview', 'task', 'arrows'].map(name =>
+    element('div', { className: 'agenda-' + name }));
+  const bar = element('section', { className: 'agenda', hidden: true }, overview, summary, task, arrows);
   /** @type {Plan[]} */
   let all = [];
   let place = host.storage ? plans.recall() : null;
@@ -127,8 +129,8 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
       return teaching && classroom.canAsk() && offer(t('Ask this question'), classroom.ask);
     }
     if (!teaching) return offer(t('Show the link'), showLink);
-    if (step.kind === 'quiz') return el('span', { class: 'quiz-help' }, quizHelp());
-    return classroom.wasSent(step) ? el('span', null, '✓ ', t('Lesson sent'))
+    if (step.kind === 'quiz') return element('span', { className: 'quiz-help' }, quizHelp());
+    return classroom.wasSent(step) ? element('span', {}, '✓ ', t('Lesson sent'))
       : offer(t('Send to the class'), classroom.send);
   }
 
@@ -147,33 +149,33 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
     const focused = bar.contains(document.activeElement);
     bar.setAttribute('aria-label', t('Class plan'));
     classroom.fill(overview, button(t('Plan · %d of %d', index + 1, plan.steps.length), () => pick(),
-      { 'aria-haspopup': 'dialog' }));
+      { ariaHasPopup: 'dialog' }));
     const inLesson = part('app').dataset.taking === step.id; // It shows its own title.
     const ended = last && inLesson && part('app').dataset.lesson === 'explain';
     const title = inLesson ? plan.title : step.title;
     bar.classList.toggle('ended', ended);
-    classroom.fill(summary, el('b', null, ended ? t('This is the end of the plan.') : title), ' ',
-      el('span', null, minutes(step), ' · ', who(step)));
+    classroom.fill(summary, element('b', {}, ended ? t('This is the end of the plan.') : title), ' ',
+      element('span', {}, minutes(step), ' · ', who(step)));
     classroom.fill(task, taskOf(step));
-    classroom.fill(arrows, button(t('Previous'), () => move(-1), { 'aria-disabled': index === 0 && 'true' }),
+    classroom.fill(arrows, button(t('Previous'), () => move(-1), { ariaDisabled: index === 0 ? 'true' : null }),
       last ? button(t('Finish'), stop) : button(t('Next'), () => move(1)));
-    if (focused && !bar.contains(document.activeElement)) overview.firstChild.focus();
+    if (focused && !bar.contains(document.activeElement)) overview.querySelector('button')?.focus();
   }
 
   /** @param {Plan} plan */
   function outline(plan) {
     const now = current(), following = now?.plan === plan;
-    const steps = plan.steps.map((step, i) => el('li', null, button([
-      el('span', null, minutes(step)), el('b', null, step.title), el('span', null, who(step)),
-      el('small', null, step.point),
-    ], step === now?.step ? close : () => goTo(plan, i), { 'aria-current': step === now?.step && 'step' })));
+    const steps = plan.steps.map((step, i) => element('li', {}, button([
+      element('span', {}, minutes(step)), element('b', {}, step.title), element('span', {}, who(step)),
+      element('small', {}, step.point),
+    ], step === now?.step ? close : () => goTo(plan, i), { ariaCurrent: step === now?.step ? 'step' : null })));
     dialog(t('Class plans'),
-      el('div', { class: 'agenda-plans' }, all.map(other => button(other.title, () => outline(other),
-        { 'aria-pressed': String(other === plan), autofocus: other === plan }))),
+      element('div', { className: 'agenda-plans' }, all.map(other => button(other.title, () => outline(other),
+        { ariaPressed: String(other === plan), autofocus: other === plan }))),
       note([plan.needs, ' ', plan.id === 'raft' &&
-        el('a', { href: Reflect.get(host, 'pageURL')('editor/#lecture') }, t('Edit a copy'))]),
-      el('ol', { class: 'agenda-steps' }, steps),
-      el('label', { class: 'check' }, el('input', { type: 'checkbox' }),
+        element('a', { href: Reflect.get(host, 'pageURL')('editor/#lecture') }, t('Edit a copy'))]),
+      element('ol', { className: 'agenda-steps' }, steps),
+      element('label', { className: 'check' }, element('input', { type: 'checkbox' }),
         t('Show the points to make (they give away answers)')),
       following ? foot(button(t('Done'), close, main), button(t('Leave the plan'), stop), classroom.projector(close))
         : foot(button(t('Start this plan'), () => goTo(plan, 0), main),
@@ -183,7 +185,7 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
   /** @param {string} [id] of the plan to show first */
   async function pick(id) {
     if (all.length > 0 || await load()) return outline(all.find(plan => plan.id === id) ?? current()?.plan ?? all[0]);
-    return dialog(t('Class plans'), el('p', { class: 'warn', role: 'alert' },
+    return dialog(t('Class plans'), element('p', { className: 'warn', role: 'alert' },
       t('Couldn\'t load the class plans. Check your connection and try again.')), foot(button(t('Close'), close)));
   }
 

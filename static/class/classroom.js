@@ -1,5 +1,4 @@
 // Puts the parts of a class together.
-import '../nodes.js';
 import '../class.js';
 import '../present.js';
 import { returnToDraft } from '../walkthrough/round-trip.js';

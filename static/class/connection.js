@@ -1,5 +1,6 @@
 // A page's connection to its class: a WebSocket to the server or, on a site without one, a BroadcastChannel between
 // this browser's windows, in which case the teacher's window runs the room.
+import { codeLength, codeLetters } from './constants.js';
 
 /** @typedef {Uint8Array<ArrayBuffer>} Bytes */
 
@@ -30,11 +31,9 @@
  * @property {() => void} confirm
  */
 
-const letters = '23456789ACDEFGHJKMNPQRTVWXY'; // none that looks like another
-
 /** @param {number} length @param {(byte: number) => string} spell */
 const random = (length, spell) => Array.from(crypto.getRandomValues(new Uint8Array(length)), spell).join('');
-export const newCode = () => random(5, n => letters[n % letters.length]);
+export const newCode = () => random(codeLength, n => codeLetters[n % codeLetters.length]);
 export const newKey = () => random(16, n => n.toString(36));
 
 /** @param {string} code */

@@ -1,5 +1,6 @@
 // What this browser remembers about its classes after their tabs are closed: the teacher's key, and a student's
 // identity and undelivered requests. If storage is blocked, it remembers nothing.
+import { resultsKeptMs } from './constants.js';
 
 /**
  * @typedef {object} Membership
@@ -12,7 +13,6 @@
  */
 
 const prefix = 'etcdscope.class.';
-const keptFor = 30 * 24 * 3600 * 1000; // ResultsKept in web/class
 
 /** @param {{code: string, teacher?: boolean}} membership */
 const nameOf = ({ code, teacher }) => `${prefix}${code}.${teacher ? 'teacher' : 'student'}`;
@@ -60,7 +60,7 @@ export function memberships() {
     try {
       /** @type {Membership} */
       const membership = JSON.parse(localStorage.getItem(name) ?? '');
-      if (Date.now() - membership.since < keptFor) return [membership];
+      if (Date.now() - membership.since < resultsKeptMs) return [membership];
     } catch { /* The entry is damaged. */ }
     localStorage.removeItem(name);
     return [];

@@ -1,4 +1,5 @@
 // Reads the class plans, and remembers which step the teacher has reached.
+import { maxClassMs } from './constants.js';
 
 /**
  * @typedef {object} Step
@@ -15,7 +16,6 @@
  */
 
 const storageKey = 'etcdscope.agenda'; // simulator/features.js looks for it too
-const keptFor = 8 * 3600 * 1000; // the longest class, in ms
 
 /**
  * @param {Map<string, string>} sections of lessons/en/plans.txt or a translation
@@ -47,7 +47,7 @@ export function remember(place) {
 export function recall() {
   try {
     const { plan, step, since } = JSON.parse(localStorage.getItem(storageKey) ?? '');
-    if (Date.now() - since < keptFor) return { plan, step };
+    if (Date.now() - since < maxClassMs) return { plan, step };
   } catch { /* Storage is blocked, or the entry is missing or damaged. */ }
   remember(null);
   return null;

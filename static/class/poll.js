@@ -1,4 +1,6 @@
 // Draws a poll in the class's bar, and the dialogs in which a teacher asks one.
+import { field, foot, form, main, note } from '../nodes.js';
+import { button, element } from '../site/elements.js';
 
 /**
  * @typedef {import('./question.js').Question} Question
@@ -24,7 +26,6 @@
  * @param {Classroom} classroom
  */
 export function Polls(host, { isCorrect, split }, { ask, act, choose, dialog, close }) {
-  const { el, button, main, field, foot, note, form } = Reflect.get(window, 'Nodes');
   const t = host.translate;
 
   /**
@@ -36,17 +37,17 @@ export function Polls(host, { isCorrect, split }, { ask, act, choose, dialog, cl
     const all = counts.reduce((sum, n) => sum + n, 0), open = !teacher && !shown;
     const { situation, heading } = split(question);
     const options = question.options.map((text, i) => button([
-      el('kbd', { 'aria-hidden': 'true' }, i + 1), el('span', null, text),
-      shown && isCorrect(question, i) && el('b', { class: 'right' }, '✓ ', t('correct')),
-      shown && el('span', { class: 'share' }, t('%d of %d', counts[i], all),
-        el('progress', { max: all || 1, value: counts[i], 'aria-hidden': 'true' })),
-    ], open ? () => choose(i) : null, { 'aria-pressed': String(chosen === i), 'aria-disabled': !open && 'true' }));
-    return [situation && el('p', { class: 'situation' }, situation), el('h2', null, heading),
-      el('div', { class: 'options' }, options),
-      teacher && el('div', { class: 'row' },
-        !shown && [el('span', { class: 'note' }, t('%d of %d have answered', all, Math.max(all, students))),
+      element('kbd', { ariaHidden: 'true' }, i + 1), element('span', {}, text),
+      shown && isCorrect(question, i) && element('b', { className: 'right' }, '✓ ', t('correct')),
+      shown && element('span', { className: 'share' }, t('%d of %d', counts[i], all),
+        element('progress', { max: all || 1, value: counts[i], ariaHidden: 'true' })),
+    ], open ? () => choose(i) : null, { ariaPressed: String(chosen === i), ariaDisabled: open ? null : 'true' }));
+    return [situation && element('p', { className: 'situation' }, situation), element('h2', {}, heading),
+      element('div', { className: 'options' }, options),
+      teacher && element('div', { className: 'row' },
+        !shown && [element('span', { className: 'note' }, t('%d of %d have answered', all, Math.max(all, students))),
           button(t('Show the answers'), () => act('reveal'), main)],
-        runLesson && all > 0 && button(t('Run the lesson'), runLesson, shown && main),
+        runLesson && all > 0 && button(t('Run the lesson'), runLesson, shown ? main : {}),
         button(t('Close the question'), () => act('ask')))];
   }
 
@@ -60,8 +61,8 @@ export function Polls(host, { isCorrect, split }, { ask, act, choose, dialog, cl
    * @param {Question} question
    */
   const confirm = question => dialog(t('Ask the lesson’s question'),
-    el('p', null, el('b', null, split(question).heading)),
-    el('ol', { class: 'poll-options' }, question.options.map(option => el('li', null, option))),
+    element('p', {}, element('b', {}, split(question).heading)),
+    element('ol', { className: 'poll-options' }, question.options.map(option => element('li', {}, option))),
     note(t('The lesson knows the correct answer. It stays hidden until you show the answers.')),
     foot(button(t('Ask the class'), () => ask(question), { ...main, autofocus: true }),
       button(t('Write my own'), () => write(null)), button(t('Cancel'), close)));
@@ -74,14 +75,16 @@ export function Polls(host, { isCorrect, split }, { ask, act, choose, dialog, cl
 
   /** @param {Question | null} draft */
   function write(draft) {
-    const answers = [0, 1, 2, 3, 4].map(i => el('div', { class: 'row' },
-      field(t('Answer %d', i + 1), { name: 'option', maxlength: 120, required: i < 2, value: draft?.options[i] }),
-      el('label', { class: 'check' }, el('input', { type: 'radio', name: 'right', value: i }), t('correct'))));
+    const answers = [0, 1, 2, 3, 4].map(i => element('div', { className: 'row' },
+      field(t('Answer %d', i + 1),
+        { name: 'option', maxLength: 120, required: i < 2, defaultValue: draft?.options[i] }),
+      element('label', { className: 'check' },
+        element('input', { type: 'radio', name: 'right', value: String(i) }), t('correct'))));
     dialog(t('Ask a question'), form(submit,
-      field(t('Question'), { name: 'text', maxlength: 200, required: true, autofocus: true,
-        value: draft ? split(draft).heading : undefined }),
+      field(t('Question'), { name: 'text', maxLength: 200, required: true, autofocus: true,
+        defaultValue: draft ? split(draft).heading : undefined }),
       answers, note(t('Students do not see the correct answer or the results until you show them.')),
-      foot(el('button', main, t('Ask the class')), button(t('Cancel'), close))));
+      foot(element('button', main, t('Ask the class')), button(t('Cancel'), close))));
   }
 
   return { contents, inWords, confirm, write };

@@ -1,4 +1,5 @@
 // Turns the open lesson's question into a poll.
+import { maxQuestionBytes } from './constants.js';
 
 /**
  * @typedef {object} Question as in web/class
@@ -17,8 +18,6 @@
  * @property {(intent: string) => void} perform
  */
 
-const questionBytesMax = 500; // as in web/class/limit.go
-
 /**
  * Returns the question that the lesson shows, if any. The situation that it refers to goes on a line before it, because
  * students do not see the teacher's lesson.
@@ -31,7 +30,7 @@ export function shownIn(drawer) {
   const [question] = texts('.question'), options = texts('.options button > span:first-of-type');
   if (drawer.hidden || !question || options.length < 2) return null;
   const text = [...texts('.observe'), question].join('\n');
-  return { text: new Blob([text]).size > questionBytesMax ? question : text, options, right: -1 };
+  return { text: new Blob([text]).size > maxQuestionBytes ? question : text, options, right: -1 };
 }
 
 /** @param {Question} question */

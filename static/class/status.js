@@ -1,4 +1,5 @@
 // Words the state of a class for its bar.
+import { element } from '../site/elements.js';
 
 /**
  * @typedef {import('./question.js').Host['translate']} Translate
@@ -20,15 +21,13 @@
  * @property {number} [chosen]
  */
 
-/** @type {(...args: unknown[]) => HTMLElement} */
-const el = (...args) => Reflect.get(window, 'Nodes').el(...args);
-
 /**
  * Makes the class's code bold in a sentence.
  * @param {string} code
  * @param {string} text
  */
-export const withCode = (code, text) => text.split(code).flatMap((piece, i) => [i > 0 && el('b', null, code), piece]);
+export const withCode = (code, text) =>
+  text.split(code).flatMap((piece, i) => [i > 0 && element('b', {}, code), piece]);
 
 /** @type {(t: Translate, me: Me | null, seen: Seen) => unknown} */
 export function status(t, me, seen) {
@@ -62,5 +61,5 @@ export function delivery(t, me, seen, asked) {
     asked && seen.chosen !== undefined && !waiting.includes('choose') && t('Your answer is counted.'),
     me.delivered && !waiting.includes('send') && t('The teacher has your run.'),
     ...waiting.map(kind => seen.lost ? queued(t, kind) : t('Sending…'))];
-  return [...new Set(texts)].filter(Boolean).map(text => el('span', null, text));
+  return [...new Set(texts)].filter(Boolean).map(text => element('span', {}, text));
 }

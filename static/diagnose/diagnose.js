@@ -1,8 +1,8 @@
 // The Diagnose page. A worker (web/internal/ui/diagnose) analyzes the input on every change, and renders the answer.
+import { find, findField } from '../site/elements.js';
 import { offerInspector } from '../snapshot/handover.js';
 import { Binary } from '../tools/binary.js';
 import { confirmLeaving, onCommand } from '../tools/controls.js';
-import { find, findField } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { Program } from '../tools/program.js';
 import { Reproduction } from '../tools/reproduction.js';

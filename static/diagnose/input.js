@@ -1,7 +1,7 @@
 // What the user has given Diagnose: a text area and a list of files. It works before the analyzer has arrived.
+import { element, find, findField } from '../site/elements.js';
 import { language } from '../site/settings.js';
 import { onChoice, onDrop } from '../tools/controls.js';
-import { element, find, findField } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 
 /** The most bytes that a paste puts into the text area. More would freeze the page, so it is listed like a file. */

@@ -1,6 +1,6 @@
 // Turns what the author does to the figure, and in its menus, into edits.
 import { listen } from '../figure/input.js';
-import { find } from '../tools/elements.js';
+import { find } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { askFor, chooseFrom } from '../walkthrough/menu.js';
 import { draft } from './draft.js';

@@ -1,8 +1,8 @@
 // The bar above the editor: the title, Undo, and the ways to use a walkthrough.
 import { call } from '../figure/worker.js';
+import { button, element, find, findField } from '../site/elements.js';
 import { publicURL } from '../site/files.js';
 import { confirmLeaving, copy } from '../tools/controls.js';
-import { button, element, find, findField } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { downloadMenu } from '../walkthrough/download-menu.js';
 import { loopback, openEmbedDialog } from '../walkthrough/embed.js';

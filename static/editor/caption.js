@@ -1,5 +1,5 @@
 // A step's caption. While it has the focus it shows the names of its facts, and otherwise their values.
-import { button, element } from '../tools/elements.js';
+import { button, element } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { chooseFrom } from '../walkthrough/menu.js';
 import { itemsOf } from './acting.js';

@@ -1,5 +1,5 @@
 // The form of the selected step. It lasts while the step is selected, so that its fields keep the caret.
-import { button, element, find } from '../tools/elements.js';
+import { button, element, find } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { chooseFrom } from '../walkthrough/menu.js';
 import { openMenu } from './acting.js';

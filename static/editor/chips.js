@@ -1,5 +1,5 @@
 // The commands, the view and the highlights of the selected step.
-import { button, element } from '../tools/elements.js';
+import { button, element } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { chooseFrom } from '../walkthrough/menu.js';
 import { draft, edit } from './draft.js';

@@ -1,8 +1,8 @@
 // The walkthrough editor's page. Its fragment names a draft, as in #draft=ID&step=2&script, or something to start one
 // from. Without either, the page offers the drafts and the templates.
+import { find } from '../site/elements.js';
 import { keepOffline } from '../site/update.js';
 import { skipTo } from '../tools/controls.js';
-import { find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
 import './bar.js';

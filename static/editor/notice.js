@@ -1,5 +1,5 @@
 // A message at the bottom of the window. It stays until the author does something else.
-import { find } from '../tools/elements.js';
+import { find } from '../site/elements.js';
 
 const notice = find('notice');
 

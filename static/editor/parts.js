@@ -1,5 +1,5 @@
 // Small elements that the editor's cards share.
-import { button, element } from '../tools/elements.js';
+import { button, element, flatten } from '../site/elements.js';
 
 /**
  * @param {string} symbol
@@ -72,6 +72,6 @@ export function rebuild(parent, data, build) {
   shown.set(parent, signature);
 
   const hadFocus = parent.contains(document.activeElement);
-  parent.replaceChildren(...build().flatMap(child => child || []));
+  parent.replaceChildren(...flatten(build()));
   if (hadFocus) parent.closest('li')?.focus({ preventScroll: true });
 }

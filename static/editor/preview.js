@@ -1,8 +1,8 @@
 // Shows the figure as readers will see it at the end of the selected step.
 import { placeControls } from '../figure/look.js';
 import { Paint } from '../paint.js';
+import { find } from '../site/elements.js';
 import { recall, remember } from '../site/settings.js';
-import { find } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { chooseFrom } from '../walkthrough/menu.js';
 import { draft } from './draft.js';

@@ -1,6 +1,6 @@
 // The field for typing commands. A command with a mistake stays in it.
+import { button, element, find } from '../site/elements.js';
 import { pageURL } from '../site/files.js';
-import { button, element, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { type } from './acting.js';
 import { completionsOf } from './engine.js';

@@ -1,5 +1,5 @@
 // A step's question. Empty answers exist only here, because the script has no lines for them.
-import { button, element } from '../tools/elements.js';
+import { button, element } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { draft, edit } from './draft.js';
 import { fit, iconButton, onEnter, oneLine, textArea } from './parts.js';

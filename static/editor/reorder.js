@@ -1,5 +1,5 @@
 // Moves a step by dragging its grip, or with the arrow keys on it.
-import { button, find } from '../tools/elements.js';
+import { button, find } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { draft, edit } from './draft.js';
 

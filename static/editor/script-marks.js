@@ -1,5 +1,5 @@
 // Colors the script, marks the selected step, and puts each mistake below its line.
-import { element } from '../tools/elements.js';
+import { element } from '../site/elements.js';
 import { Decoration, EditorView, WidgetType } from './vendor/codemirror.js';
 
 const heading = /^\s*(?:step|button)\b/;

@@ -1,5 +1,5 @@
 // The Script tab, which loads when it is first shown. It has no history of its own, so Undo works across both tabs.
-import { find } from '../tools/elements.js';
+import { find } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { draft } from './draft.js';
 import { completionsOf } from './engine.js';

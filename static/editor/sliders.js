@@ -1,5 +1,5 @@
 // The label and the values of the sliders that a step uses.
-import { element } from '../tools/elements.js';
+import { element } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { edit } from './draft.js';
 import { iconButton, rebuild } from './parts.js';

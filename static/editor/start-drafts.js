@@ -1,6 +1,6 @@
 // The start screen's list of drafts.
+import { element, find } from '../site/elements.js';
 import { language } from '../site/settings.js';
-import { element, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { deleteDraft, listDrafts, saveDraft } from './store.js';
 

@@ -1,8 +1,8 @@
 // The start screen's list of the guide's figures, by chapter.
+import { element, find, findField } from '../site/elements.js';
 import { fetchText } from '../site/files.js';
 import { language } from '../site/settings.js';
 import { whyLoadingFailed } from '../tools/binary.js';
-import { element, find, findField } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 
 /** @typedef {{chapter: string, page: string, title: string, fragment: string}} Figure */

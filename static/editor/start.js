@@ -1,10 +1,10 @@
 // The start screen, and where a walkthrough starts from.
 import { call } from '../figure/worker.js';
+import { find, findField } from '../site/elements.js';
 import { fetchText, isSingleFile } from '../site/files.js';
 import { language } from '../site/settings.js';
 import { whyLoadingFailed } from '../tools/binary.js';
 import { onChoice, onDrop } from '../tools/controls.js';
-import { find, findField } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
 import { showDrafts } from './start-drafts.js';

@@ -1,5 +1,5 @@
 // The list of steps. The selected one is a form, and the others are summaries.
-import { button, element, find } from '../tools/elements.js';
+import { button, element, find } from '../site/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { captionNodes } from './caption.js';
 import { Card, problemNodes } from './card.js';

@@ -1,5 +1,5 @@
 // The Steps and Script tabs. Both show the draft's text, so switching changes nothing.
-import { find } from '../tools/elements.js';
+import { find } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { draft } from './draft.js';
 import { notify } from './notice.js';

@@ -1,5 +1,6 @@
 // Answers a reader's first presses from saved pictures while the engine loads. web/figure/previews.go makes the file.
 import { fetchSaved, joinPieces } from '../previews/saved.js';
+import { element } from '../site/elements.js';
 import { listen } from './input.js';
 import { placeControls } from './look.js';
 
@@ -113,8 +114,8 @@ export class Previews {
     this.#state = undefined;
     if (control !== this.root) control.setAttribute('aria-busy', 'true');
     if (this.root.querySelector('.ef-loading')) return;
-    this.root.querySelector('.ef-bar')?.before(Object.assign(document.createElement('p'),
-      { className: 'ef-loading', role: 'status', textContent: this.saved.loading }));
+    const loading = element('p', { className: 'ef-loading', role: 'status' }, this.saved.loading);
+    this.root.querySelector('.ef-bar')?.before(loading);
   }
 
   /**

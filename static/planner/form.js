@@ -1,5 +1,5 @@
 // The planner's form. A plan is text such as "size=small&nodes=80", which core/plan reads.
-import { find } from '../tools/elements.js';
+import { find } from '../site/elements.js';
 
 /**
  * @typedef {object} Field

@@ -1,9 +1,9 @@
 // The capacity planner's page. It comes with the default plan's results, and loads the engine only when it is used.
 // The engine simulates a plan in short steps, so that a newer plan never waits long (web/internal/ui/planner).
+import { find, findField } from '../site/elements.js';
 import { publicURL, save } from '../site/files.js';
 import { Binary } from '../tools/binary.js';
 import { onCommand } from '../tools/controls.js';
-import { find, findField } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { Program } from '../tools/program.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';

@@ -1,12 +1,12 @@
 // The page that plays the walkthrough in its fragment, and keeps the reader's place there.
 import { Figure } from '../figure/figure.js';
 import { call } from '../figure/worker.js';
+import { element, find } from '../site/elements.js';
 import { pageURL } from '../site/files.js';
 import { language } from '../site/settings.js';
 import { keepOffline } from '../site/update.js';
 import { whyLoadingFailed } from '../tools/binary.js';
 import { skipTo } from '../tools/controls.js';
-import { element, find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
 import { downloadMenu } from '../walkthrough/download-menu.js';

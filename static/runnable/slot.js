@@ -1,4 +1,5 @@
 // The element after a block, which holds its Run button and later its output. Until then it takes up no room.
+import { element } from '../site/elements.js';
 
 const css = `
 :host { all: initial !important; display: block !important; margin-top: var(--shift, 0) !important;
@@ -42,18 +43,6 @@ const icons = {
   edit: 'M0 14l1-4 7-7 3 3-7 7zM9 2l2-2 3 3-2 2z',
 };
 
-/**
- * @param {string} tag
- * @param {string} className
- * @param {Node[]} children
- */
-function element(tag, className, ...children) {
-  const made = document.createElement(tag);
-  made.className = className;
-  made.append(...children);
-  return made;
-}
-
 /** @param {keyof typeof icons} name */
 function button(name) {
   const namespace = 'http://www.w3.org/2000/svg';
@@ -61,7 +50,7 @@ function button(name) {
   svg.setAttribute('viewBox', '0 0 14 14');
   svg.setAttribute('aria-hidden', 'true');
   svg.appendChild(document.createElementNS(namespace, 'path')).setAttribute('d', icons[name]);
-  return element('button', name, svg);
+  return element('button', { className: name }, svg);
 }
 
 /**
@@ -83,8 +72,8 @@ export class Slot {
   root = this.host.attachShadow({ mode: 'open' });
   run = button('run');
   edit = button('edit');
-  output = element('div', 'output');
-  #bar = element('div', 'bar', element('div', 'buttons', this.edit, this.run));
+  output = element('div', { className: 'output' });
+  #bar = element('div', { className: 'bar' }, element('div', { className: 'buttons' }, this.edit, this.run));
   #label = this.run.appendChild(document.createTextNode(''));
   frame = this.host;
   /** @type {(() => void) | undefined} */
@@ -124,8 +113,7 @@ export class Slot {
 
   /** @param {string} text */
   fail(text) {
-    const note = element('p', 'failure', new Text(text));
-    note.setAttribute('role', 'alert');
+    const note = element('p', { className: 'failure', role: 'alert' }, text);
     this.clearFailure();
     this.output.prepend(note);
     this.show('ready');

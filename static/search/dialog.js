@@ -1,4 +1,5 @@
 // Opens the search dialog. It opens at once, so that nothing typed is lost while its code and the index load.
+import { element } from '../site/elements.js';
 import { fileURL } from '../site/files.js';
 import { text } from './texts.js';
 
@@ -12,10 +13,7 @@ async function open(dialog) {
     const search = await import(fileURL('search.js'));
     await search.refresh();
   } catch {
-    const reload = document.createElement('button');
-    reload.className = 'g-button';
-    reload.textContent = text('reload');
-    reload.onclick = () => location.reload();
+    const reload = element('button', { className: 'g-button', onclick: () => location.reload() }, text('reload'));
     status?.replaceChildren(text('failed'), ' ', reload);
   }
 }

@@ -1,5 +1,6 @@
 // The part of a result's text that shows why it was found.
 
+import { element } from '../site/elements.js';
 import { toTerm, wordPattern, words } from './terms.js';
 
 const length = 160;
@@ -25,9 +26,7 @@ export function excerpt(title, text, terms) {
   const parts = [from > 0 ? '…' : ''];
   let at = from;
   for (const { 0: word, index } of within(from)) {
-    const mark = document.createElement('mark');
-    mark.textContent = word;
-    parts.push(text.slice(at, index), mark);
+    parts.push(text.slice(at, index), element('mark', {}, word));
     at = index + word.length;
   }
 

@@ -1,5 +1,6 @@
 // The contents of the search dialog. dialog.js loads this module, and it loads the index, when the dialog first opens.
 
+import { element } from '../site/elements.js';
 import { pageURL } from '../site/files.js';
 import { language } from '../site/settings.js';
 import { excerpt } from './excerpt.js';
@@ -16,16 +17,6 @@ const indexes = new Map();
 
 const indexURL = () => pageURL(language() === 'en' ? 'guide/search.json' : `guide/${language()}/search.json`);
 
-/**
- * @param {string} tag
- * @param {(string | Node)[]} children
- */
-function element(tag, ...children) {
-  const made = document.createElement(tag);
-  made.append(...children);
-  return made;
-}
-
 /** @param {import('./ranking.js').Entry} entry */
 function titleOf({ kind, page, heading }) {
   if (!heading) return page;
@@ -35,12 +26,11 @@ function titleOf({ kind, page, heading }) {
 
 /** @param {import('./ranking.js').Result} result */
 function listItem({ entry, terms }) {
-  const link = element('a',
-    element('b', titleOf(entry)),
-    element('small', text(entry.kind)),
-    element('span', ...excerpt(titleOf(entry), entry.text, terms)));
-  link.setAttribute('href', new URL(entry.url, indexURL()).href);
-  return element('li', link);
+  const link = element('a', { href: new URL(entry.url, indexURL()).href },
+    element('b', {}, titleOf(entry)),
+    element('small', {}, text(entry.kind)),
+    element('span', {}, excerpt(titleOf(entry), entry.text, terms)));
+  return element('li', {}, link);
 }
 
 function showResults() {

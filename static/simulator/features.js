@@ -1,5 +1,4 @@
 // Loads the features that few visitors need when one is first used.
-import '../nodes.js';
 
 /** @typedef {import('./host.js').Host} Host */
 /** @typedef {import('./screen.js').Screen} Screen */

@@ -1,4 +1,6 @@
 // Opens lessons that are not the site's: from a link, from their two files, or again after a reload.
+import { Dialog, foot, main, note, Storage } from '../nodes.js';
+import { button, element } from '../site/elements.js';
 
 const bytesMost = 1 << 15; // of both files: twice what core/lesson reads of one
 const keptMost = 10;
@@ -31,7 +33,6 @@ const idOf = text => 'own-' + [...text].reduce((hash, c) => hash * 31 + (c.codeP
  * @param {(id: string) => HTMLElement} part
  */
 export function createOwnLessons(host, part) {
-  const { el, button, main, foot, note, Dialog, Storage } = Reflect.get(window, 'Nodes');
   const { dialog, close } = Dialog(part, 'own-lesson');
   const { remembered, remember } = Storage(host);
   const t = host.translate;
@@ -97,17 +98,17 @@ export function createOwnLessons(host, part) {
   function recordedDraft(key) {
     /** @type {string[]} */
     const files = JSON.parse(remembered(key) || '[]');
-    const boxes = ['lesson.txt', 'lesson-texts.txt'].map((name, i) => el('div', { class: 'linkbox' },
-      el('textarea', { readonly: true, rows: 4, 'aria-label': name }, files[i]),
+    const boxes = ['lesson.txt', 'lesson-texts.txt'].map((name, i) => element('div', { className: 'linkbox' },
+      element('textarea', { readOnly: true, rows: 4, ariaLabel: name }, files[i]),
       button(name, () => host.save(new Blob([files[i]]), name))));
-    return files.some(Boolean) && [el('p', {}, t('Download the lesson that you recorded:')), boxes];
+    return files.some(Boolean) && [element('p', {}, t('Download the lesson that you recorded:')), boxes];
   }
 
   function chooseFiles() {
     const files = ['', ''];
-    const status = el('p', { role: 'status' });
-    const wrong = el('p', { class: 'wrong', role: 'alert' });
-    const chooser = el('input', { type: 'file', multiple: true, accept: '.txt', hidden: true });
+    const status = element('p', { role: 'status' });
+    const wrong = element('p', { className: 'wrong', role: 'alert' });
+    const chooser = element('input', { type: 'file', multiple: true, accept: '.txt', hidden: true });
 
     /** @param {File[]} chosen */
     async function add(chosen) {
@@ -123,7 +124,7 @@ export function createOwnLessons(host, part) {
     }
     chooser.onchange = () => {
       wrong.textContent = '';
-      add([...chooser.files]).catch(error => { wrong.textContent = error.message; });
+      add([...chooser.files ?? []]).catch(error => { wrong.textContent = error.message; });
       chooser.value = ''; // so that a corrected file can be chosen again
     };
     dialog(t('Open a lesson file'), note(t('A lesson is two files, one with its run and one with its text.')),

@@ -2,8 +2,8 @@
 //
 // A File cannot outlive its document without being stored, so the inspector opens in a new tab and asks its opener for
 // the file. Browsers only open a tab on a click, which is why the user is asked first.
+import { element } from '../site/elements.js';
 import { pageURL } from '../site/files.js';
-import { element } from '../tools/elements.js';
 
 const request = 'etcdscope:snapshot';
 

@@ -1,7 +1,7 @@
 // One file in the inspector. Each file gets its own workers, so that ending them cancels it and frees its memory.
+import { find } from '../site/elements.js';
 import { fileURL } from '../site/files.js';
 import { Binary } from '../tools/binary.js';
-import { find } from '../tools/elements.js';
 import { Program } from '../tools/program.js';
 
 /**

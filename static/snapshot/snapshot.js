@@ -1,8 +1,8 @@
 // The snapshot inspector's page. A worker reads the file and renders the report (web/internal/present/inspector).
+import { find, findField } from '../site/elements.js';
 import { save } from '../site/files.js';
 import { download } from '../tools/binary.js';
 import { confirmLeaving, onChoice, onCommand, onDrop } from '../tools/controls.js';
-import { find, findField } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { Reproduction } from '../tools/reproduction.js';
 import { hideError, showError, showProgress } from '../tools/status.js';

@@ -1,5 +1,5 @@
 // Handles what a user does on a tool's page: pressing buttons, dropping and choosing files, and leaving.
-import { find } from './elements.js';
+import { find } from '../site/elements.js';
 import { t } from './language.js';
 
 /** How many ms a button says that it has copied its text. */

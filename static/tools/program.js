@@ -1,9 +1,9 @@
 // Runs a tool's Go program in a worker, and applies what it paints. web/internal/ui/remote is the other end.
 import { Paint } from '../paint.js';
 import { serveBlobs } from '../single/blobs.js';
+import { find } from '../site/elements.js';
 import { fileURL, isSingleFile } from '../site/files.js';
 import { whyLoadingFailed } from './binary.js';
-import { find } from './elements.js';
 import { catalogSource, guideURL, languageReady } from './language.js';
 
 /**

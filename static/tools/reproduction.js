@@ -2,10 +2,10 @@
 //
 // The tool stays in the document, so its input survives Back and Forward without being saved. For the same reason the
 // simulator's root has neither data-storage nor data-address, and the history entry holds nothing but a fixed fragment.
+import { element, find } from '../site/elements.js';
 import { fileURL } from '../site/files.js';
 import { onLanguage } from '../site/settings.js';
 import { whyLoadingFailed } from './binary.js';
-import { element, find } from './elements.js';
 import { hideError, showError } from './status.js';
 
 /** @typedef {import('../simulator/host.js').Host} Host */

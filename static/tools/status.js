@@ -1,5 +1,5 @@
 // Shows a tool's progress and its errors, in the markup of parts.html.
-import { element, find } from './elements.js';
+import { element, find } from '../site/elements.js';
 
 /**
  * @param {string} status

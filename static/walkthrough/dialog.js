@@ -1,5 +1,5 @@
 // The modal dialog that downloads and embedding use.
-import { element } from '../tools/elements.js';
+import { element } from '../site/elements.js';
 
 /**
  * Opens a dialog, which removes itself and aborts its signal when it is closed.

@@ -1,5 +1,5 @@
 // The Download button and its menu.
-import { button } from '../tools/elements.js';
+import { button } from '../site/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { download, downloads } from './download.js';
 import { chooseFrom } from './menu.js';

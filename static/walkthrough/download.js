@@ -1,8 +1,8 @@
 // Saves a walkthrough in each of its formats. The code for a format loads when it is asked for.
 import { call } from '../figure/worker.js';
+import { element } from '../site/elements.js';
 import { save } from '../site/files.js';
 import { whyLoadingFailed } from '../tools/binary.js';
-import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { errorNode, openDialog, progressBar } from './dialog.js';
 import { defaultWidth, fileStem } from './film.js';

@@ -1,7 +1,7 @@
 // The dialog that gives a walkthrough's snippet for each documentation tool. internal/base/snippet writes them.
+import { element } from '../site/elements.js';
 import { publicURL } from '../site/files.js';
 import { copy } from '../tools/controls.js';
-import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { errorNode, openDialog, progressBar } from './dialog.js';
 import { download } from './download.js';

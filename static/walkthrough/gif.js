@@ -1,5 +1,5 @@
 // Encodes a walkthrough as a GIF. The browser paints the frames, so captions can be in any language.
-import { element } from '../tools/elements.js';
+import { element } from '../site/elements.js';
 import { t } from '../tools/language.js';
 import { svgURL, withFilm } from './film.js';
 import { GIFEncoder, nearestColorIndex } from './vendor/gifenc.js';

@@ -1,7 +1,7 @@
 // Writes a walkthrough as a document that needs no script. It is built from nodes, so no caption becomes markup.
+import { element } from '../site/elements.js';
 import { fetchText } from '../site/files.js';
 import { language } from '../site/settings.js';
-import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { svgURL, withFilm } from './film.js';
 

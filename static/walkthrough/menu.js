@@ -1,5 +1,5 @@
 // The menus of the editor and of /play/, and the small forms that some of their items open.
-import { button, element, find } from '../tools/elements.js';
+import { button, element, find } from '../site/elements.js';
 import { t } from '../tools/language.js';
 
 /**

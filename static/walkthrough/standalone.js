@@ -1,9 +1,9 @@
 // Packs a walkthrough and the engine into one HTML file, which unpack.js starts.
 import { call } from '../figure/worker.js';
+import { element } from '../site/elements.js';
 import { fileURL, isSingleFile } from '../site/files.js';
 import { language } from '../site/settings.js';
 import { whyLoadingFailed } from '../tools/binary.js';
-import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { dataURL, withFilm } from './film.js';
 import { newDocument, stepsNode, toFile } from './handout.js';

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
 	"github.com/etcdscope/etcdscope/web/class"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -26,7 +27,8 @@ import (
 // and CLASSES how many are held. Node does not free the pages, so prefer another SEED to more than 50 classes.
 func TestClassLosesNothing(t *testing.T) {
 	const static = "../../../../static"
-	for _, pattern := range []string{static + "/class*.js", static + "/nodes.js", "testdata/*.mjs"} {
+	for _, pattern := range []string{static + "/class.js", static + "/class/*.js", static + "/nodes.js",
+		static + "/site/elements.js", "testdata/*.mjs"} {
 		files, _ := filepath.Glob(pattern)
 		for _, file := range files { // go test repeats a cached test only if a file that this process read has changed.
 			if _, err := os.ReadFile(file); err != nil {
@@ -36,8 +38,12 @@ func TestClassLosesNothing(t *testing.T) {
 	}
 	seed, classes := cmp.Or(os.Getenv("SEED"), "1"), cmp.Or(os.Getenv("CLASSES"), "5")
 	t.Logf("SEED=%s CLASSES=%s", seed, classes)
+	constants, err := json.Marshal(frontend.ClassConstants())
+	if err != nil {
+		t.Fatal(err)
+	}
 	node := exec.CommandContext(t.Context(), "node", "--experimental-vm-modules", "--no-warnings",
-		"testdata/interleave.mjs", static, seed, classes)
+		"testdata/interleave.mjs", static, seed, classes, string(constants))
 	var report bytes.Buffer
 	node.Stderr = &report
 	in, inErr := node.StdinPipe()

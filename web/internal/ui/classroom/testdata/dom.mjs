@@ -1,4 +1,4 @@
-// Just enough of the DOM for static/nodes.js and static/class.js.
+// Just enough of the DOM for static/site/elements.js, static/nodes.js and static/class.js.
 
 export class Element {
   attributes = {};
@@ -22,8 +22,8 @@ export class Element {
   get textContent() { return this.childNodes.map(node => node.textContent ?? node).join(''); }
   set innerHTML(text) { this.childNodes = [text]; }
   get innerHTML() {
-    return this.childNodes.map(node => node.tag ? `<${node.tag} ${JSON.stringify(node.attributes)}>${node.innerHTML}</>`
-      : node).join('');
+    const properties = node => JSON.stringify({ ...node, childNodes: undefined }); // The DOM reflects them.
+    return this.childNodes.map(node => node.tag ? `<${properties(node)}>${node.innerHTML}</>` : node).join('');
   }
 
   /** @param {(e: Element) => boolean} wanted */

@@ -172,7 +172,7 @@ class Class {
   noteCountedAnswers() {
     for (const { page, browser } of this.students.flatMap(student => student.tabs)) {
       const answer = this.questions.get(page.bar.querySelector('h2')?.textContent)?.get(browser);
-      const [pressed] = page.bar.findAll(e => e.attributes['aria-pressed'] === 'true');
+      const [pressed] = page.bar.findAll(e => e.ariaPressed === 'true');
       const last = answer?.choices.at(-1);
       if (browser.tabs.length === 1 && page.bar.textContent.includes('Your answer is counted') &&
         pressed.textContent.startsWith(String(last + 1))) Object.assign(answer, { choices: [last], counts: true });

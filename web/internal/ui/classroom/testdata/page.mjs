@@ -1,19 +1,36 @@
 // Browsers, their tabs, and the pages in them. A page runs the real class scripts over a stand-in for the simulator,
 // whose run is a list of commands.
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import vm from 'node:vm';
 
 import { Element, FormData, storage } from './dom.mjs';
 
-const source = name => readFileSync(`${globalThis.process.argv[2]}/${name}.js`, 'utf8');
-const scripts = ['nodes', 'class'].map(name => new vm.Script(source(name), { filename: name + '.js' }));
+const [staticDir, , , constants] = globalThis.process.argv.slice(2);
 const modules = ['outbox', 'memory', 'results', 'assignment', 'connection', 'question', 'poll', 'plans', 'agenda',
-  'entry', 'work', 'status', 'walkthrough'].map(name => ['class/' + name, source('class/' + name)]);
+  'entry', 'work', 'status', 'walkthrough'];
+// Linking everything under one module gives a page one instance of each.
+const main = `import './class.js'; ${modules.map(name => `export * as ${name} from './class/${name}.js';`).join('')}`;
 const catalog = Array.from({ length: 99 }, (_, i) => `L${i}\tmain\t\t\t\t\tLesson ${i}`).join('\n');
 const showKind = 1; // class.Show
 
 /** Lets promises that are resolved run their callbacks. */
 export const settled = () => new Promise(done => globalThis.setImmediate(done));
+
+/** Runs the class scripts in a page's context, and returns the exports of each module by its name. */
+async function runScripts(context) {
+  const loaded = new Map();
+  const root = new vm.SourceTextModule(main, { context, identifier: path.join(staticDir, 'main.js') });
+  await root.link((specifier, importer) => {
+    const identifier = path.join(path.dirname(importer.identifier), specifier);
+    if (!loaded.has(identifier)) {
+      loaded.set(identifier, new vm.SourceTextModule(readFileSync(identifier, 'utf8'), { context, identifier }));
+    }
+    return loaded.get(identifier);
+  });
+  await root.evaluate();
+  return root.namespace;
+}
 
 /** One device. Its tabs share localStorage. */
 export class Browser {
@@ -79,15 +96,9 @@ class Page {
   async load(navigationType) {
     const context = vm.createContext(this.#globals(navigationType));
     vm.runInContext('globalThis.window = globalThis; Date.now = now; Math.random = random', context);
-    const namespaces = await Promise.all(modules.map(async ([identifier, text]) => {
-      const module = new vm.SourceTextModule(text, { context, identifier });
-      await module.link(path => new vm.SourceTextModule(source('class/' + path.replace(/\.js$/, '')), { context }));
-      await module.evaluate();
-      return module.namespace;
-    }));
-    const [{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, { Polls }, plans, { Agenda },
-      { Entry }, { Work }, wording, walkthrough] = namespaces;
-    for (const script of scripts) script.runInContext(context);
+    const { outbox: { Outbox }, memory, results: { resultsCSV }, assignment: tasks, connection: connections,
+      question: questions, poll: { Polls }, plans, agenda: { Agenda }, entry: { Entry }, work: { Work },
+      status: wording, walkthrough } = await runScripts(context);
     this.host = this.#host();
     this.host.signal = new AbortController().signal;
     context.Classroom(this.host, id => this.parts[id], { hadNotes: () => false, onStop() {} },
@@ -105,6 +116,7 @@ class Page {
     const page = this, { tab, network } = this, { random, localStorage } = tab.browser;
     return {
       localStorage, sessionStorage: tab.sessionStorage, URL, Blob, FormData, random, now: () => network.now,
+      CLASS_CONSTANTS: JSON.parse(constants),
       crypto: { getRandomValues: bytes => bytes.map(() => random() * 256) },
       performance: { getEntriesByType: () => [{ type }] },
       location: { pathname: '/', search: '', get hash() { return tab.hash; } },
