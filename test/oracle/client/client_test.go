@@ -18,6 +18,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/internal/testkit/ports"
+	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
@@ -98,20 +99,16 @@ func command(t *testing.T, call string, endpoints []string) string {
 	return outcome(calls[call](ctx, cli))
 }
 
-// tries is how often an answer is asked for that load may keep from coming in time.
-const tries = 10
-
-// compare compares the outcome of the real client with that of ours, again for as long as load may be the reason of a
-// difference.
+// compare compares the outcome of the real client with that of ours.
 func compare(t *testing.T, want string, theirs func() string) {
 	t.Helper()
-	got := theirs()
-	for n := 1; n < tries && want == answered && got != want; n++ {
-		got = theirs()
-	}
-	if got != want {
-		t.Errorf("the real client gets %q, ours %q", got, want)
-	}
+	retry.Compare(t, func() []retry.Difference {
+		got := theirs()
+		if got == want {
+			return nil
+		}
+		return []retry.Difference{{Text: fmt.Sprintf("the real client gets %q, ours %q", got, want)}}
+	})
 }
 
 // lists are the members that a client is given, as numbers. The first is the one that something is wrong with.

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/etcdscope/etcdscope/internal/testkit/ports"
+	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
@@ -44,7 +45,7 @@ func TestMain(m *testing.M) {
 	if err := flag.Set("test.parallel", "8"); err != nil { // the tests wait much and compute little
 		panic(err)
 	}
-	os.Exit(m.Run())
+	os.Exit(retry.Main(m))
 }
 
 // serve runs a server until whoever started it is gone.

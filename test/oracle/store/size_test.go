@@ -3,6 +3,7 @@ package store
 import (
 	"flag"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -15,12 +16,11 @@ import (
 	"go.uber.org/zap"
 
 	ours "github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
-// sizeRuns is how often the real thing is asked at most: which of several free spans bbolt takes is chance
-// (freelist/hashmap.go goes over a Go map).
-const sizeRuns = 10
+func TestMain(m *testing.M) { os.Exit(retry.Main(m)) }
 
 var allSizes = flag.Bool("all", false, "TestFileSize: all sizes and numbers of keys")
 
@@ -44,18 +44,17 @@ func TestFileSize(t *testing.T) {
 	}
 }
 
-// sizeCase compares until a run is like ours. The puts of a batch go into one commit.
+// sizeCase compares a run with ours. The puts of a batch go into one commit.
 func sizeCase(t *testing.T, keys, value, batch int) {
-	for range sizeRuns {
+	retry.Compare(t, func() []retry.Difference {
 		j := &sizeJudge{keys: keys, value: strings.Repeat("v", value), batch: batch, ours: &ourFile{s: ours.New()},
 			theirs: newTheirFile(t)}
 		if j.run(); j.bad == 0 {
 			t.Logf("a commit holds %d puts; pages of 4,096 bytes\n%s", batch, j.table)
-			return
+			return nil
 		}
-		t.Logf("%d lines differ:\n%s", j.bad, j.table)
-	}
-	t.Error("in no run was the file like ours")
+		return []retry.Difference{{Text: fmt.Sprintf("%d lines differ:\n%s", j.bad, j.table)}}
+	})
 }
 
 func (j *sizeJudge) run() {
@@ -88,13 +87,15 @@ func (j *sizeJudge) run() {
 // by how many went into each commit, and so by how fast they came; for the same commits we refuse the same one.
 func TestRefusedUnderQuota(t *testing.T) {
 	for _, commits := range [][]int{{1}, {2}, {3}, {4}, {5}, {1, 1, 2}, {2, 3, 2, 1}, {3, 1, 2, 3}, {3, 2, 3, 3, 1, 1}} {
-		got, seen := refused(&ourFile{s: ours.New()}, commits), map[int]bool{}
-		for n := 0; n < sizeRuns && !seen[got]; n++ {
-			seen[refused(newTheirFile(t), commits)] = true
-		}
-		if !seen[got] {
-			t.Errorf("commits of %v puts: put %d is refused, at etcd those of %v", commits, got, seen)
-		}
+		got := refused(&ourFile{s: ours.New()}, commits)
+		retry.Compare(t, func() []retry.Difference {
+			want := refused(newTheirFile(t), commits)
+			if got == want {
+				return nil
+			}
+			text := fmt.Sprintf("commits of %v puts: put %d is refused, at etcd put %d", commits, got, want)
+			return []retry.Difference{{Text: text}}
+		})
 	}
 }
 
