@@ -129,8 +129,10 @@ func peer(n int, scheme, flags string) string {
 		n, scheme, flags)
 }
 
-// lookAtPeers waits for a few rounds of probes, writes through the third member, and prints the logs.
-var lookAtPeers = "sleep 16\n" + etcdctl("127.0.0.1:3379", "put door open") +
+// lookAtPeers waits for a few rounds of probes, writes through the third member, and prints the logs. The rounds count
+// from when that member starts or fails, which takes many seconds on a busy machine.
+var lookAtPeers = await("grep -q -e 'starting local member' -e fatal -e 'failed: ' log3") + "sleep 16\n" +
+	etcdctl("127.0.0.1:3379", "put door open") +
 	"\necho == the others; cat log1 log2; echo == the third; cat log3\n"
 
 // trio starts two members that agree with each other, and then a third.
@@ -158,7 +160,8 @@ func peerCases() (list []certCase) {
 		trio("https", good, peerFiles("server-only")+pair("--peer-client-%s-file", "client-only")))
 	// The others may or may not dial or probe it in the moment before it exits.
 	add("joins with the wrong CA", trio("https", good, peerFiles("wrong-ca")+" --initial-cluster-state existing")+
-		"wait $!; sed -i '/rejected connection/d' log3; sed -i '/prober detected/d' log1 log2\n")
+		"wait $!; sed -i '/rejected connection/d' log3\n"+
+		"sed -i -e '/prober detected/d' -e '/failed to reach the peer URL/d' log1 log2\n")
 	forwarded := unraced("timeout", "5 etcdctl --endpoints 127.0.0.1:3379 lease timetolive 1") + "\n"
 	for _, name := range []string{"server-only", "client-only"} {
 		add(name+" forwards", trio("https", good, peerFiles(name))+await("grep -q 'published local' log3")+forwarded)

@@ -4,21 +4,48 @@ package hosts
 
 import (
 	"encoding/json"
-	"flag"
 	"fmt"
 	"os"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 )
 
-// On a busy machine, a real handshake or write can time out before it has its usual result. A case that differs is
-// therefore repeated.
-var certTries = flag.Int("tries", 4, "how often a certificate fault is tried on real etcd")
+const loadsSystemCAs = "etcdctl must load the system's CAs and fail a handshake within its timeout to log the reason"
+
+// certRaces marks the cases that may be tried again.
+var certRaces = map[string]retry.Race{
+	"auto-tls":            loadsSystemCAs,
+	"client without a CA": loadsSystemCAs,
+	"no scheme":           loadsSystemCAs,
+	"other commands":      loadsSystemCAs,
+}
+
+func TestMain(m *testing.M) { os.Exit(retry.Main(m)) }
 
 func without(lines, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return slices.Contains(others, line) })
+}
+
+// compareRealCertCase runs a case on real etcd, with the certificates in the directory files, and returns its summary.
+func compareRealCertCase(t *testing.T, version, files string, c certCase, simulated []string) (actual []string) {
+	retry.Compare(t, func() []retry.Difference {
+		// The servers of an attempt end with its subtest.
+		t.Run("attempt", func(t *testing.T) {
+			actual = summarize(realShell(t, version)("cp " + files + "/* .\n" + c.script))
+		})
+		if len(actual) > 0 && slices.Equal(simulated, actual) {
+			return nil
+		}
+
+		text := fmt.Sprintf("only simulated: %q\nonly real: %q\nall that is real:\n%s",
+			without(simulated, actual), without(actual, simulated), strings.Join(actual, "\n"))
+		return []retry.Difference{{Text: text, Race: certRaces[c.name]}}
+	})
+	return actual
 }
 
 // TestRealCertificateFaults runs the matrix on real etcd. With -update, it records the results for make test.
@@ -35,16 +62,7 @@ func TestRealCertificateFaults(t *testing.T) {
 				t.Run(version+" "+c.name, func(t *testing.T) {
 					simulated := summarize(typed(t, w.Clone(), c.script))
 					t.Parallel()
-					var actual []string
-					for try := 0; try < *certTries && !slices.Equal(simulated, actual); try++ {
-						t.Run(fmt.Sprint(try), func(t *testing.T) {
-							actual = summarize(realShell(t, version)("cp " + files + "/* .\n" + c.script))
-							if !slices.Equal(simulated, actual) {
-								t.Logf("only simulated: %q\nonly real: %q", without(simulated, actual), without(actual, simulated))
-							}
-						})
-					}
-					compareCertCase(t, simulated, actual)
+					actual := compareRealCertCase(t, version, files, c, simulated)
 
 					mu.Lock()
 					defer mu.Unlock()
