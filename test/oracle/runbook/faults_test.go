@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -17,6 +16,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcdscope/etcdscope/internal/testkit/faults"
+	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 )
 
 var record = flag.Int("record", 0, "run each fault this many times, and save the results for the simulator's test")
@@ -24,8 +24,8 @@ var record = flag.Int("record", 0, "run each fault this many times, and save the
 const (
 	// A run counts only if the machine kept to the schedule this closely.
 	maxLag = 200 * time.Millisecond
-	// Real etcd varies, so a request fails the test only if none of this many runs gives a recorded result.
-	maxFaultRuns = 8
+	// A run that falls behind is never compared, so repeating it cannot hide a difference.
+	maxLateRuns = 8
 )
 
 // TestFaults checks that real etcd still gives the results that the simulator is tested against.
@@ -94,20 +94,23 @@ func (c faultCase) check(t *testing.T) {
 	want, err := faults.Parse(string(text))
 	must(t, err)
 
+	// A run has many races, so each request needs a recorded result in only one of the attempts.
 	got := faults.Results{}
-	for range maxFaultRuns {
+	retry.Compare(t, func() (differences []retry.Difference) {
 		got.Merge(c.punctualRun(t, c.round))
-		if len(got.Disjoint(want)) == 0 {
-			return
+		for _, request := range c.round.Requests() {
+			own := faults.Results{request.Name: got[request.Name]}
+			for _, text := range own.Disjoint(want) {
+				differences = append(differences, retry.Difference{Text: text, Race: c.fault.Race(request)})
+			}
 		}
-		t.Logf("still without a recorded outcome:\n%s", strings.Join(got.Disjoint(want), "\n"))
-	}
-	t.Error("the results differ from etcd's recording")
+		return differences
+	})
 }
 
 // punctualRun repeats a run that a busy machine has disturbed. It waits longer each time, to lower the load.
 func (c faultCase) punctualRun(t *testing.T, round faults.Round) (results faults.Results) {
-	for attempt := range maxFaultRuns {
+	for attempt := range maxLateRuns {
 		time.Sleep(time.Duration(attempt) * faults.End)
 		passed := t.Run(fmt.Sprint("round-", round), func(t *testing.T) {
 			results = c.newRun(t, round).follow()

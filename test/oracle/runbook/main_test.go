@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 )
 
 var all = flag.Bool("all", false, "run every block, and not only those for emergencies")
@@ -25,7 +27,7 @@ func TestMain(m *testing.M) {
 	_ = flag.Set("test.parallel", "4") // The flag exists.
 	flag.Parse()
 	if os.Getenv(insideVariable) != "" {
-		os.Exit(m.Run())
+		os.Exit(retry.Main(m))
 	}
 	if err := buildPrograms(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
