@@ -105,6 +105,9 @@ swarm: ## run simulations with random faults and check every safety rule (RUNS=1
 ETCD_FLAGS_3.7 = -modfile=etcd37.mod -tags=etcd37
 each-etcd = cd test/oracle $(foreach v,$(ETCD),&& echo 'etcd $(v):' && $(GO) $(1) $(ETCD_FLAGS_$(v)) $(2))
 
+# Starts a recipe line that ends by printing how often its tests have retried real etcd; see internal/testkit/retry.
+COUNT_RETRIES = export RETRY_COUNTS=$$(mktemp); trap 'cat "$$RETRY_COUNTS"; rm "$$RETRY_COUNTS"' EXIT;
+
 # The tests that depend on the version. The others run once, and `make nightly` runs all of them on both.
 JUDGES_3.6 = ./...
 JUDGES_3.7 = ./ctl ./gateway ./live ./lockstep ./messages ./metrics ./server ./snapshot ./transcripts
@@ -112,7 +115,8 @@ JUDGES_3.7 = ./ctl ./gateway ./live ./lockstep ./messages ./metrics ./server ./s
 .PHONY: judges
 judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server with etcd's (ETCD="3.6 3.7")
 	cd test/oracle && $(GO) vet ./...
-	cd test/oracle $(foreach v,$(ETCD),&& $(GO) test $(ETCD_FLAGS_$(v)) -timeout $(TIMEOUT) $(JUDGES_$(v)))
+	$(COUNT_RETRIES) cd test/oracle \
+		$(foreach v,$(ETCD),&& $(GO) test $(ETCD_FLAGS_$(v)) -timeout $(TIMEOUT) $(JUDGES_$(v)))
 
 .PHONY: runbook
 runbook: ## follow the emergency recipes on real etcd 3.6 and 3.7 (ALL=1 runs every command; ONLY=Restore some)
@@ -123,7 +127,8 @@ runbook: ## follow the emergency recipes on real etcd 3.6 and 3.7 (ALL=1 runs ev
 .PHONY: faults
 faults: ## check etcd and `etcdscope cluster` against the recorded faults (ONLY=3.7/leader; RECORD=12 records anew)
 	@test/oracle/runbook/tools.sh all
-	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 10 -run 'TestFaults/$(ONLY)' \
+	$(COUNT_RETRIES) cd test/oracle && \
+		$(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 10 -run 'TestFaults/$(ONLY)' \
 		./runbook $(if $(RECORD),-skip OverSockets -args -record $(RECORD))
 
 .PHONY: programs

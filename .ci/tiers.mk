@@ -71,7 +71,7 @@ full-runbook: ## every command that we give to operators, and generated startups
 	$(SUBMAKE) runbook ALL=1
 	GOBIN=$(CURDIR)/build/runbook/cfssl CGO_ENABLED=0 $(GO) install \
 		github.com/cloudflare/cfssl/cmd/cfssl@v1.6.5 github.com/cloudflare/cfssl/cmd/cfssljson@v1.6.5
-	$(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 8 -run TestReal ./test/hosts
+	$(COUNT_RETRIES) $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 8 -run TestReal ./test/hosts
 
 full-faults: faults programs ## what real clients and programs see during faults
 
