@@ -41,6 +41,8 @@ func summarize(output string) (summary []string) {
 			switch err := json.Unmarshal([]byte(line), &entry); {
 			case line == "\n" || strings.Contains(line, "WARNING: [core]"): // gRPC's own log
 				continue
+			case err != nil && strings.HasPrefix(line, "{"): // The log was printed while etcd was writing this line.
+				continue
 			case err != nil || entry.Level == "":
 			case entry.Level == "fatal", slices.Contains(comparedMessages, entry.Msg) && aboutTLS.MatchString(entry.Error):
 				line = entry.Msg + ": " + entry.Error
@@ -53,6 +55,13 @@ func summarize(output string) (summary []string) {
 		summary = append(summary, slices.Compact(lines)...)
 	}
 	return summary
+}
+
+func TestASummaryLeavesOutAHalfWrittenLine(t *testing.T) {
+	got := summarize("== health\n{\"health\":\"true\"}\n== log\n{\"level\":\"warn\",\"caller")
+	if want := []string{`health: {"health":"true"}`}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }
 
 func readFile(t *testing.T, name string) string {
