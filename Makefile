@@ -350,9 +350,10 @@ size-record: ## record the browser binary's size; say in the commit message why 
 	TIER=full $(GO) test -tags node -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
 
 .PHONY: transcripts
-transcripts: ## regenerate the expected output of transcript tests, and show the diff to review
-	@for dir in $$(git grep -lE 'cockroachdb/datadriven|runner/document' -- {core,internal,web}/'*_test.go' | \
-			xargs -r -n1 dirname | sort -u); do \
+transcripts: ## regenerate transcripts and golden files, and show the diff to review
+	@for dir in $$(git grep -lE 'cockroachdb/datadriven|runner/document|testkit/golden' -- \
+			{core,internal,web}/'*_test.go' | xargs -r -n1 dirname | sort -u); do \
+		rm -rf $$dir/testdata/golden; \
 		$(GO) test -count=1 ./$$dir -args -rewrite; \
 	done
 	git --no-pager diff --stat -- '*testdata*'

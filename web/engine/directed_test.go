@@ -1,14 +1,17 @@
 package engine
 
 import (
+	"encoding/json"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture/picturetest"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -27,13 +30,15 @@ func (l *learner) turns() (played time.Duration) {
 // TestDirectedLessons takes every directed lesson as the page does.
 func TestDirectedLessons(t *testing.T) {
 	files, _ := filepath.Glob(builtIn + "*.txt") // The pattern is valid.
-	for _, file := range tier.Every(5, files) {
+	const sampling = 5
+	for _, file := range tier.Every(sampling, files) {
 		asked := lessonIn(t, builtIn, strings.TrimSuffix(filepath.Base(file), ".txt"))
 		if !strings.Contains(asked.Logic, "-- step --") {
 			continue
 		}
 		t.Run(asked.ID, func(t *testing.T) {
 			l := takes(t, asked)
+			l.records = slices.Index(files, file)%sampling == 0
 			prose := l.engine.learns.Taken.Prose
 			l.seesWhatIsSaid(l.quoted(prose.Observe + prose.Question))
 			l.readsFromTheBackRow(800)
@@ -88,8 +93,10 @@ func (l *learner) seesWhatIsPointedAt() {
 	if err != nil {
 		l.t.Fatal(err)
 	}
+	var layouts []string
 	for _, size := range []scene.Size{{W: 390, H: 400}, {W: 700, H: 340}, {W: 840, H: 560}} {
 		p := registry.Draw(m, f, size, nil)
+		layouts = append(layouts, picturetest.Layout(p))
 		var ids []string
 		for _, s := range p.Shapes {
 			ids = append(ids, s.ID)
@@ -106,6 +113,10 @@ func (l *learner) seesWhatIsPointedAt() {
 		if tall := p.Size.H * p.Scale; tall > size.H+1 && f.Lesson.Step != wire.Explain {
 			l.t.Errorf("page %d at %v: the picture is %.0f px tall", f.Lesson.Page, size, tall)
 		}
+	}
+	if l.records {
+		card, _ := json.Marshal(f.Card)
+		golden.Record(l.t, "page", f.Lesson.Page, "card", golden.Digest(string(card)), layouts)
 	}
 }
 

@@ -17,7 +17,8 @@ import (
 // learner is a person who takes a lesson, and what their browser keeps.
 type learner struct {
 	*tester
-	kept string // the link of their run
+	kept    string // the link of their run
+	records bool   // what they see is compared with a golden file
 }
 
 func (l *learner) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {

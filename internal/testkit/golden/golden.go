@@ -15,10 +15,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
-// rewrite is shared with the datadriven library, which registers a flag of this name in the tests that import it.
+// rewrite is the flag's name. The datadriven library has one of the same name and meaning.
 const rewrite = "rewrite"
 
 func init() {
@@ -30,33 +31,76 @@ func init() {
 // maxReported limits the lines that a failure lists.
 const maxReported = 5
 
-// Check compares a text with the file testdata/golden/NAME.txt.
-func Check(t testing.TB, name, got string) {
-	t.Helper()
-	path := filepath.Join("testdata", "golden", name+".txt")
+var (
+	mutex    sync.Mutex
+	recorded = map[testing.TB]*strings.Builder{}
+)
+
+// Record adds a line to what a test has seen. When the test ends, that is compared with its section of the file
+// testdata/golden/TEST.txt, which has one for each subtest.
+func Record(t testing.TB, words ...any) {
+	mutex.Lock()
+	defer mutex.Unlock()
+	if recorded[t] == nil {
+		recorded[t] = &strings.Builder{}
+		t.Cleanup(func() { check(t) })
+	}
+	fmt.Fprintln(recorded[t], words...)
+}
+
+func check(t testing.TB) {
+	mutex.Lock()
+	defer mutex.Unlock()
+	got := recorded[t].String()
+	delete(recorded, t)
+	if t.Failed() { // It may have stopped halfway.
+		return
+	}
+
+	top, _, _ := strings.Cut(t.Name(), "/")
+	path := filepath.Join("testdata", "golden", top+".txt")
+	contents, _ := os.ReadFile(path) // A missing file has no sections.
+	sections := parse(string(contents))
 	if flag.Lookup(rewrite).Value.String() == "true" {
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
+		sections[t.Name()] = got
+		if err := write(path, sections); err != nil {
+			t.Error(err)
 		}
 		return
 	}
 
-	contents, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatalf("%v; run `make transcripts` to write it", err)
-	}
-	want := strings.ReplaceAll(string(contents), "\r\n", "\n")
+	want := sections[t.Name()]
 	if fusesMultiplication() {
 		got = layoutDigest.ReplaceAllString(got, "")
 		want = layoutDigest.ReplaceAllString(want, "")
 	}
 	if got != want {
-		t.Errorf("%s has changed. If that is intended, run `make transcripts` and review the diff.\n%s%s", path,
-			onlyIn("-", want, got), onlyIn("+", got, want))
+		t.Errorf("%s has changed. If that is intended, run this test with -rewrite, or `make transcripts`, and review "+
+			"the diff.\n%s%s", path, onlyIn("-", want, got), onlyIn("+", got, want))
 	}
+}
+
+const sectionMark = "==== "
+
+func parse(contents string) map[string]string {
+	sections := map[string]string{}
+	contents = "\n" + strings.ReplaceAll(contents, "\r\n", "\n")
+	for _, section := range strings.Split(contents, "\n"+sectionMark)[1:] {
+		name, text, _ := strings.Cut(section, "\n")
+		sections[name] = text
+	}
+	return sections
+}
+
+func write(path string, sections map[string]string) error {
+	var parts []string
+	for _, name := range slices.Sorted(maps.Keys(sections)) {
+		parts = append(parts, sectionMark+name+"\n"+sections[name])
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(strings.Join(parts, "\n")), 0o644)
 }
 
 // onlyIn lists the first lines of a text that another does not have.
@@ -75,8 +119,19 @@ func onlyIn(sign, text, other string) (report string) {
 // Digest stands for a text that is too long to review.
 func Digest(text string) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(text))) }
 
-// Layout is Digest for a text with coordinates. Check ignores it on processors that round them differently.
+// Layout is Digest for a text with coordinates. It is not compared on processors that round them differently.
 func Layout(text string) string { return "layout:" + Digest(text) }
+
+var (
+	drawing = regexp.MustCompile(`(?s)<svg.*?</svg>`)
+	tags    = regexp.MustCompile(`(\s*<[^>]*>\s*)+`)
+)
+
+// Markup returns the text of some HTML, without that of its drawings, and a digest of all of it.
+func Markup(html string) string {
+	text := tags.ReplaceAllString(drawing.ReplaceAllString(html, ""), " | ")
+	return Layout(html) + " " + strings.ReplaceAll(strings.Trim(text, " |"), "\n", `\n`)
+}
 
 var layoutDigest = regexp.MustCompile(`layout:[0-9a-f]{8}`)
 
@@ -85,35 +140,3 @@ var tenth, ten = 0.1, 10.0
 
 // fusesMultiplication reports whether x*y + z is rounded once instead of twice, as it is on ARM.
 func fusesMultiplication() bool { return tenth*ten-1 != 0 }
-
-// Tally summarizes a sweep that sees too much to write out. The zero value is empty.
-type Tally struct{ kinds map[string]*kind }
-
-type kind struct {
-	count         int
-	first, digest string
-}
-
-// Add notes a text of some kind.
-func (t *Tally) Add(name, text string) {
-	if t.kinds == nil {
-		t.kinds = map[string]*kind{}
-	}
-	k := t.kinds[name]
-	if k == nil {
-		k = &kind{first: text}
-		t.kinds[name] = k
-	}
-	k.count++
-	k.digest = Digest(k.digest + text)
-}
-
-// String has a line for each kind, with a digest of all its texts, their number, and the first of them.
-func (t *Tally) String() string {
-	var b strings.Builder
-	for _, name := range slices.Sorted(maps.Keys(t.kinds)) {
-		k := t.kinds[name]
-		fmt.Fprintf(&b, "%s %5d %s\n", k.digest, k.count, strings.ReplaceAll(k.first, "\n", `\n`))
-	}
-	return b.String()
-}

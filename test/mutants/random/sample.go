@@ -83,7 +83,8 @@ func addedLines(diff string) map[string]map[int]bool {
 
 // isProduct reports whether a file is part of what we ship or build with, and not a helper of the tests.
 func isProduct(file string) bool {
-	helpers := []string{"test/", "internal/testkit/", "web/internal/narrate/internal/audit/", "web/internal/ui/fixture/"}
+	helpers := []string{"test/", "internal/testkit/", "web/internal/narrate/internal/audit/",
+		"web/internal/ui/fixture/", "web/internal/draw/picture/picturetest/"}
 	return !slices.ContainsFunc(helpers, func(prefix string) bool { return strings.HasPrefix(file, prefix) })
 }
 

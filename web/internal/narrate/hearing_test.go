@@ -1,14 +1,18 @@
 package narrate_test
 
 import (
+	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/audit"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
@@ -22,10 +26,30 @@ type hearing struct {
 	reported map[string]int // likewise
 
 	evaluated, inconclusive int
+
+	sentences golden.Tally
+	surfaces  map[string]string // a running digest of all that each one has shown
 }
 
 func newHearing(t *testing.T) *hearing {
-	return &hearing{t: t, heard: map[string]int{}, reported: map[string]int{}}
+	return &hearing{t: t, heard: map[string]int{}, reported: map[string]int{}, surfaces: map[string]string{}}
+}
+
+// shows notes what a surface has shown around its sentences, such as their order, their tones and their buttons.
+func (h *hearing) shows(surface string, model any) {
+	text, err := json.Marshal(model)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	h.surfaces[surface] = golden.Digest(h.surfaces[surface] + string(text))
+}
+
+// record compares all that has been said and shown with the golden file.
+func (h *hearing) record() {
+	for _, surface := range slices.Sorted(maps.Keys(h.surfaces)) {
+		golden.Record(h.t, golden.Layout(h.surfaces[surface]), surface)
+	}
+	golden.Record(h.t, &h.sentences)
 }
 
 // sitting is the hearing of one run.
@@ -117,7 +141,7 @@ func (s *sitting) look(thorough bool) {
 	})
 	defer stop()
 
-	s.readPage()
+	s.readPage(thorough)
 	if thorough {
 		s.readViews()
 		s.readWhyCards()
@@ -129,6 +153,7 @@ func (s *sitting) look(thorough bool) {
 func (s *sitting) evaluate(statement say.Statement, text string) {
 	w := s.play.Run.World()
 	s.evaluated++
+	s.sentences.Add(statement.Template, text)
 	undecided := s.auditor.Inconclusive
 	err := audit.Covers(statement.Claim, statement.Args)
 	if err == nil {

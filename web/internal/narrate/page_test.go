@@ -11,10 +11,14 @@ import (
 )
 
 // readPage makes the frame of the simulator's page, which has the header, the story, the verdict and the caption.
-func (s *sitting) readPage() {
+func (s *sitting) readPage(thorough bool) {
 	f := s.play.Frame(&view.Lens{Story: true})
 	s.play.Story(&f.Story, -1, 0)
 	s.readHeader(f)
+	if thorough {
+		s.shows("the story", f.Story)
+		s.shows("the header and the caption", []any{f.Health, f.Caption})
+	}
 }
 
 // readHeader audits the header, which has a few words instead of sentences.
@@ -78,7 +82,7 @@ func (s *sitting) readSuggestions() {
 	for first > 0 && beats[first-1].Chapter() == beats[len(beats)-1].Chapter() {
 		first--
 	}
-	story.Summary(beats[first:], w)
+	s.shows("the editor's suggestions", story.Summary(beats[first:], w))
 
 	if len(w.Commanded()) == len(w.Tape()) && w.Now() == s.trial.end && w.Broken() == nil {
 		stop, _ := s.story.Upcoming(s.play.Run)

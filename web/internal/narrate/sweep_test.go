@@ -116,6 +116,9 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 			t.Errorf("%s: %q never came up", template.position, template.text)
 		}
 	}
+	if !tier.Full() && *runs == 0 { // Otherwise more cards are opened.
+		h.record()
+	}
 }
 
 func TestRandomRuns(t *testing.T) {

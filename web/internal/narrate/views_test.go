@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture/picturetest"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -20,12 +21,12 @@ var wordyDiagrams = []string{"storage", "catchup", "limits", "identity"}
 func (s *sitting) readViews() {
 	for i := range registry.All {
 		s.play.View = &registry.All[i]
-		s.play.Draw(viewRoom, nil)
+		s.draw(viewRoom)
 	}
 	for i := range registry.Diagrams {
 		if slices.Contains(wordyDiagrams, registry.Diagrams[i].ID) {
 			s.play.View = &registry.Diagrams[i]
-			s.play.Draw(picture.Room{Size: scene.Size{W: 700}, Figure: &picture.Figure{}}, nil)
+			s.draw(picture.Room{Size: scene.Size{W: 700}, Figure: &picture.Figure{}})
 		}
 	}
 	s.play.View = nil
@@ -42,6 +43,10 @@ func (s *sitting) readViews() {
 	case 2:
 		s.readAdjusted("logs", action.Adjust{Number: member})
 	}
+}
+
+func (s *sitting) draw(room picture.Room) {
+	s.shows("the view "+s.play.View.ID, picturetest.Layout(&s.play.Draw(room, nil).Picture))
 }
 
 // readAdjusted draws a view with a setting, which the player's own model of it does not keep.

@@ -68,10 +68,12 @@ func flag01(b bool) int {
 
 func (c *cardReader) openRaftCard(p *journal.Packet) {
 	c.raftView.Project(c.trailing, view.Lens{Select: wire.Selection{Of: wire.SelectMessage, Number: int64(p.ID)}})
+	c.shows("Raft cards", c.raftView)
 }
 
 func (c *cardReader) openRaftState(h sim.Host) {
 	var model raftview.Model
 	model.Adjust(raftview.ShowMember(h.String()))
 	model.Project(c.trailing, view.Lens{})
+	c.shows("Raft cards", &model)
 }

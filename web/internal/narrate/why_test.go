@@ -106,7 +106,7 @@ func (c *cardReader) readTurn() bool {
 // open opens a Why card if its kind is due. That is whatever tells apart the cards with different sentences.
 func (c *cardReader) open(subject wire.Selection, kind ...any) {
 	if c.isDue(append(kind, subject.Of)...) {
-		view.Why(c.trailing, view.Lens{Select: subject})
+		c.shows("Why cards", view.Why(c.trailing, view.Lens{Select: subject}))
 	}
 }
 
@@ -150,7 +150,7 @@ func (c *cardReader) readKey(key string) {
 		}
 		if c.isDue(kind) {
 			subject := wire.Selection{Of: wire.SelectKeyVersion, Key: key, Number: revision}
-			view.Why(c.trailing, view.Lens{Select: subject, Revision: read})
+			c.shows("Why cards", view.Why(c.trailing, view.Lens{Select: subject, Revision: read}))
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 )
@@ -70,6 +71,7 @@ func (r *reader) html(block int) string {
 // sees checks that a block has each text. One that starts with ! must not be there.
 func (r *reader) sees(block int, texts ...string) {
 	r.t.Helper()
+	golden.Record(r.t, golden.Markup(r.html(block)))
 	for _, text := range texts {
 		text, absent := strings.CutPrefix(text, "!")
 		if strings.Contains(r.html(block), text) == absent {

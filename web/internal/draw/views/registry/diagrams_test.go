@@ -5,14 +5,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/web/figure"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture/picturetest"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 )
 
-// drawDiagram checks that a figure is legible at every width, and returns its labels with a | around each.
-func drawDiagram(t *testing.T, view, script string) (labels string) {
+// drawDiagram checks that a figure is legible at every width, and returns its labels with a | around each,
+// and its layouts.
+func drawDiagram(t *testing.T, view, script string) (labels string, layouts []any) {
 	t.Helper()
 	f, err := figure.New(figure.Spec{View: view, Script: "config preset=etcd " + strings.ReplaceAll(script, " / ", "\n")})
 	if err != nil {
@@ -22,12 +25,13 @@ func drawDiagram(t *testing.T, view, script string) (labels string) {
 		drawn := f.Picture(width)
 		p := &picture.Picture{Shapes: drawn.Shapes, Size: drawn.Size, Text: drawn.Title, Controls: make([]action.Control, 1)}
 		checkLegible(t, p, p.Size)
+		layouts = append(layouts, picturetest.Layout(p))
 		labels = "|"
 		for _, l := range labelsOf(p) {
 			labels += l.text + "|"
 		}
 	}
-	return labels
+	return labels, layouts
 }
 
 func TestDiagramsSayWhatHappened(t *testing.T) {
@@ -188,7 +192,10 @@ func TestDiagramsSayWhatHappened(t *testing.T) {
 			"restart n3 / run 150ms / timeout n3", "|image=v1|will be erased|", "never committed"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := drawDiagram(t, c.view, c.script); !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
+			got, layouts := drawDiagram(t, c.view, c.script)
+			golden.Record(t, got)
+			golden.Record(t, layouts...)
+			if !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
 				t.Errorf("want %q and not %q in %s", c.want, c.not, got)
 			}
 		})

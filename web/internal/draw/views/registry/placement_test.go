@@ -87,10 +87,10 @@ func TestAZoomShowsWhatMillisecondsDecide(t *testing.T) {
 			"put replicas 5 --endpoint n1 / run " + delay + " / crash n1 / run 2s"
 	}
 	early, late := crashAfter("8ms"), crashAfter("14ms")
-	if !strings.Contains(drawDiagram(t, view, early), "|lost|") {
+	if labels, _ := drawDiagram(t, view, early); !strings.Contains(labels, "|lost|") {
 		t.Error("a write that never arrived is not marked as lost")
 	}
-	if strings.Contains(drawDiagram(t, view, late), "|lost|") {
+	if labels, _ := drawDiagram(t, view, late); strings.Contains(labels, "|lost|") {
 		t.Error("a write that was replicated is marked as lost")
 	}
 

@@ -10,8 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/picture/picturetest"
 	"github.com/etcdscope/etcdscope/web/internal/draw/textsize"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/raster"
@@ -78,6 +80,9 @@ func TestStates(t *testing.T) {
 			for _, size := range slices.Concat(tier.Every(2, sizes), lectureSizes) {
 				p := u.draw(size)
 				checkLegible(t, p, size)
+				if slices.Index(sizes, size)%2 != 1 { // The others are drawn only in the full tier.
+					golden.Record(t, size, picturetest.Layout(p))
+				}
 				checkCandidatesAreNamed(t, p, u.frame, size)
 				if slices.Contains(lectureSizes, size) && p.Network != nil && p.Size.H > size.H+0.5 {
 					t.Errorf("%v: it has to scroll in a lecture: %v", size, p.Size)
@@ -91,6 +96,7 @@ func TestStates(t *testing.T) {
 			}
 			checkFigures(t, u, s.view)
 			p := u.draw(desktop)
+			golden.Record(t, picturetest.Words(p))
 			if p.Size.H*p.Scale > desktop.H+0.5 {
 				t.Errorf("it has to scroll on a desktop: %v", p.Size)
 			}
