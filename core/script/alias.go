@@ -43,7 +43,7 @@ func AliasesOf(c Config) Aliases {
 
 // Verbs whose first argument is a member, and verbs whose arguments may all be.
 const (
-	memberFirst = " crash stop restart wipe corrupt pause resume timeout disk drift move-leader "
+	memberFirst = " crash stop restart wipe corrupt expire-cert pause resume timeout disk drift move-leader "
 	membersAll  = " split cut mend latency drop delay duplicate deliver hold "
 )
 
@@ -75,6 +75,8 @@ func (a Aliases) Resolve(line string) string {
 		args = args[:1]
 	case verb == "member" && len(args) > 1 && words[args[0]] != "add":
 		args = args[1:2]
+	case verb == "timers":
+		args = args[1:]
 	case verb == "expect" || verb == "run":
 		a.resolveFacts(words, args)
 		args = nil

@@ -126,7 +126,7 @@ func TestExamplesAreCanonical(t *testing.T) {
 func TestSynonymsNameVerbs(t *testing.T) {
 	for _, s := range synonyms {
 		if findVerb(s.word) != nil {
-			t.Errorf("%q is a verb itself", s.word)
+			t.Errorf("%q is a verb itself; remove it from synonyms in verb.go", s.word)
 		}
 		if findVerb(s.verb) == nil {
 			t.Errorf("%q stands for %q, which is no verb", s.word, s.verb)
