@@ -27,18 +27,21 @@ func (l *learner) turns() (played time.Duration) {
 	return played
 }
 
+// sampledLessons are taken in every tier. They are named so that a new lesson does not change the golden file.
+var sampledLessons = strings.Fields("C1 C6 D11 D18 D8 F12 F5 R4 T12 T2 T8")
+
 // TestDirectedLessons takes every directed lesson as the page does.
 func TestDirectedLessons(t *testing.T) {
 	files, _ := filepath.Glob(builtIn + "*.txt") // The pattern is valid.
-	const sampling = 5
-	for _, file := range tier.Every(sampling, files) {
+	for _, file := range files {
 		asked := lessonIn(t, builtIn, strings.TrimSuffix(filepath.Base(file), ".txt"))
-		if !strings.Contains(asked.Logic, "-- step --") {
+		isSampled := slices.Contains(sampledLessons, asked.ID)
+		if !strings.Contains(asked.Logic, "-- step --") || !isSampled && !tier.WantsAll() {
 			continue
 		}
 		t.Run(asked.ID, func(t *testing.T) {
 			l := takes(t, asked)
-			l.records = slices.Index(files, file)%sampling == 0
+			l.records = isSampled
 			prose := l.engine.learns.Taken.Prose
 			l.seesWhatIsSaid(l.quoted(prose.Observe + prose.Question))
 			l.readsFromTheBackRow(800)

@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"compress/bzip2"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"math/rand/v2"
@@ -12,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 )
 
 // capture is one fault on a real etcd cluster. testdata/README.md says how they were made.
@@ -60,6 +63,21 @@ func captures(t testing.TB, archive string) map[string]*capture {
 	}
 }
 
+// record writes a report's headline and ranking into the golden file, with a digest of its evidence and its advice.
+func record(t *testing.T, name string, r *Report) {
+	next, look := r.Next()
+	details := fmt.Sprintln(r.Sentence(), r.Advice(), r.Coverage(), next.Name, look, r.Cluster.Size, len(r.Notes))
+	for _, f := range r.Findings {
+		a := f.Advice
+		details += fmt.Sprintln(f.Score, f.Likely, f.Tied, f.Thin, f.Members, f.Cause.TellApart, len(f.Against))
+		details += fmt.Sprintln(len(a.Checks), a.Look, a.Fix, a.Risks, a.Recipe != nil, a.Cautions, a.Withheld, a.OnlyIf)
+		for _, e := range f.Evidence {
+			details += fmt.Sprintln(e.Rule.ID, e.Detail, e.Members, len(e.Lines))
+		}
+	}
+	golden.Record(t, golden.Digest(details), name+":", r.Headline(), ids(r))
+}
+
 func TestCapturesOfRealClusters(t *testing.T) {
 	t.Parallel()
 	for _, archive := range []string{"basic", "varied"} {
@@ -75,6 +93,7 @@ func TestCapturesOfRealClusters(t *testing.T) {
 				t.Errorf("%s/%s: got %s: %v; not understood: %v", archive, name, r.Verdict, ids(r), r.Unknown)
 			}
 			checkCurrent(t, name, r)
+			record(t, name, r)
 			rand.New(rand.NewPCG(1, 2)).Shuffle(len(files), func(i, j int) { files[i], files[j] = files[j], files[i] })
 			if one := diagnose(t, strings.Join(files, "")); first(one) != c.want {
 				t.Errorf("%s/%s, shuffled into one stream: got %v", archive, name, ids(one))
@@ -98,6 +117,7 @@ func TestFaultsOfHostsAndCertificates(t *testing.T) {
 		c := all[name]
 		r := diagnose(t, slices.Concat(c.logs, c.others)...)
 		checkCurrent(t, name, r)
+		record(t, name, r)
 		if first(r) != c.want || (r.Verdict == NothingWrong) != (c.want == "") {
 			t.Errorf("%s: got %s: %v", name, r.Verdict, ids(r))
 		}
@@ -125,9 +145,12 @@ func pastes(t testing.TB) map[string]*capture {
 }
 
 func TestPastes(t *testing.T) {
-	for name, c := range pastes(t) {
+	all := pastes(t)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		c := all[name]
 		r := diagnose(t, c.logs...)
 		checkCurrent(t, name, r)
+		record(t, name, r)
 		if first(r) != c.want {
 			t.Errorf("%s: got %s: %v, want %s", name, r.Verdict, ids(r), c.want)
 		}

@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 )
 
 // The tests in this file are about the real guide. They share it, so that each figure is checked once.
@@ -45,6 +48,11 @@ func TestTheGuideBuilds(t *testing.T) {
 	for _, want := range []string{`<em class="g-color g-watch">watches</em>`, "<h3>What is on disk</h3>", " autoplay\n"} {
 		if !bytes.Contains(files["guide/index.html"], []byte(want)) {
 			t.Errorf("the first page lacks %q", want)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if strings.HasSuffix(name, ".previews.json") { // They have every figure, after each of its first presses.
+			golden.Record(t, golden.Layout(string(files[name])), name)
 		}
 	}
 	// The previews have the commands of every step.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/headless/lessons"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 )
 
 func TestEveryShotFindsItsSubject(t *testing.T) {
@@ -20,6 +21,7 @@ func TestEveryShotFindsItsSubject(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		golden.Record(t, golden.Layout(string(SVG(picture))), l.ID)
 		if len(picture.Shapes[0].Body) < 3 {
 			t.Errorf("the picture of %s is nearly blank; choose another shot: %s", l.ID, SVG(picture))
 		}

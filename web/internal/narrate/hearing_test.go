@@ -29,6 +29,7 @@ type hearing struct {
 
 	sentences golden.Tally
 	surfaces  map[string]string // a running digest of all that each one has shown
+	latest    string            // the same for all that has been said and shown about the latest run
 }
 
 func newHearing(t *testing.T) *hearing {
@@ -41,7 +42,9 @@ func (h *hearing) shows(surface string, model any) {
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	h.surfaces[surface] = golden.Digest(h.surfaces[surface] + string(text))
+	digest := golden.Digest(string(text))
+	h.surfaces[surface] = golden.Digest(h.surfaces[surface] + digest)
+	h.latest = golden.Digest(h.latest + digest)
 }
 
 // record compares all that has been said and shown with the golden file.
@@ -74,6 +77,7 @@ const (
 )
 
 func (h *hearing) audit(c trial) {
+	h.latest = ""
 	s := &sitting{hearing: h, trial: c, play: player.New(), random: newRandom(rng.Name(c.script())),
 		onScreen: map[string]int{}}
 	s.play.TellStory()
@@ -154,6 +158,7 @@ func (s *sitting) evaluate(statement say.Statement, text string) {
 	w := s.play.Run.World()
 	s.evaluated++
 	s.sentences.Add(statement.Template, text)
+	s.latest = golden.Digest(s.latest + text)
 	undecided := s.auditor.Inconclusive
 	err := audit.Covers(statement.Claim, statement.Args)
 	if err == nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
@@ -96,18 +97,30 @@ const regressionScripts = `authentication bootstrap-own-names canceled-writes de
 // these runs needs a script in testdata.
 func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 	const sample = 60
+	records := !tier.Full() && *runs == 0 // Otherwise more cards are opened.
 	h := newHearing(t)
+	audit := func(name string, c trial) {
+		t.Run(name, func(run *testing.T) {
+			h.t = run
+			h.audit(c)
+			if records {
+				golden.Record(run, golden.Layout(h.latest))
+			}
+		})
+		h.t = t
+	}
+
 	for seed := range uint64(sample) {
-		h.audit(randomTrial(seed + 1))
+		audit(fmt.Sprint("seed ", seed+1), randomTrial(seed+1))
 	}
 	for _, path := range append(glob(t, "testdata/*.etcd"), glob(t, "testdata/*.rec")...) {
-		h.audit(readTrial(t, path))
+		audit(filepath.Base(path), readTrial(t, path))
 	}
 	for _, name := range strings.Fields(regressionScripts) {
-		h.audit(readTrial(t, "../../../test/scripts/"+name+".etcd"))
+		audit(name, readTrial(t, "../../../test/scripts/"+name+".etcd"))
 	}
 	// A command is refused only in a link that no longer replays as it was recorded.
-	h.audit(trial{"a refused command", config.Default(),
+	audit("refused", trial{"a refused command", config.Default(),
 		[]world.Timed{{At: sim.Second, Command: script.Restart{Member: "n1"}}},
 		2 * sim.Second})
 
@@ -116,7 +129,7 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 			t.Errorf("%s: %q never came up", template.position, template.text)
 		}
 	}
-	if !tier.Full() && *runs == 0 { // Otherwise more cards are opened.
+	if records {
 		h.record()
 	}
 }

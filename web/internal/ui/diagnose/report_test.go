@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/sample"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 )
 
@@ -23,6 +24,7 @@ func render(t *testing.T, pasted string) string {
 func TestSamplesLeadWithTheirCauseThenTheCommandThenTheEvidence(t *testing.T) {
 	for _, s := range sample.All {
 		got, at := render(t, s.Text()), 0
+		golden.Record(t, golden.Markup(got))
 		for _, part := range []string{"Most likely", "<h3>", "<svg", "Run this next", ">Evidence<", "errors/#" + s.Cause,
 			"All were understood"} {
 			next := strings.Index(got[at:], part)

@@ -1,6 +1,7 @@
 package registry_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -71,6 +72,13 @@ func TestEveryViewHasStates(t *testing.T) {
 }
 
 func TestStates(t *testing.T) {
+	if *out != "" && !filepath.IsAbs(*out) { // A test runs in its package's directory.
+		*out = filepath.Join("../../../../..", *out)
+	}
+	if err := os.MkdirAll(cmp.Or(*out, "."), 0o755); err != nil {
+		t.Fatal(err)
+	}
+
 	for _, s := range readStates(t) {
 		t.Run(s.view+"-"+s.name, func(t *testing.T) {
 			t.Parallel()
@@ -152,8 +160,11 @@ func checkLegible(t *testing.T, p *picture.Picture, size scene.Size) {
 	inside := func(r scene.Rect) bool { return r.X >= 0 && r.Y >= 0 && r.X+r.W <= p.Size.W && r.Y+r.H <= p.Size.H }
 	labels := labelsOf(p)
 	for i, a := range labels {
-		if a.size < 12 || !inside(a.box) {
-			t.Errorf("%v: %q is too small or clipped: size %v at %v", size, a.text, a.size, a.box)
+		if a.size < 12 {
+			t.Errorf("at %v, %q is smaller than 12 px: %v", size, a.text, a.size)
+		}
+		if !inside(a.box) {
+			t.Errorf("at %v, %q is clipped: its box %+.0f is not inside %+.0f", size, a.text, a.box, p.Size)
 		}
 		for _, b := range labels[:i] {
 			if a.box.Overlaps(b.box) {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -27,6 +28,13 @@ func draw(id diagnose.CauseID, size int, width float64, members ...string) strin
 }
 
 func TestEveryCauseHasAPictureOfItsOwn(t *testing.T) {
+	pictures := map[string]string{}
+	defer func() {
+		for _, c := range diagnose.Causes {
+			golden.Record(t, golden.Layout(pictures[c.ID]), c.ID)
+		}
+	}()
+
 	for _, size := range []int{0, 1, 2, 3, 5, 9} {
 		for _, width := range []float64{330, 720} {
 			seen := map[string]string{}
@@ -36,6 +44,7 @@ func TestEveryCauseHasAPictureOfItsOwn(t *testing.T) {
 					t.Errorf("with %d members, %s is broken or looks like %s", size, c.ID, seen[svg])
 				}
 				seen[svg] = c.ID
+				pictures[c.ID] += svg
 				if *directory != "" {
 					name := filepath.Join(*directory, fmt.Sprintf("%v-%d-%s.svg", width, size, c.ID))
 					if err := os.WriteFile(name, []byte(svg), 0o600); err != nil {
