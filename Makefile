@@ -340,6 +340,7 @@ messages: ## extract the page's messages into static/*.po, and list the untransl
 lessons: ## check every lesson, and regenerate the lesson index and the coverage table
 	@TIER=full $(GO) test -count=1 ./internal/headless/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
+	@$(GO) test -count=1 ./internal/publish/thumbnail -args -rewrite
 
 .PHONY: codemirror
 codemirror: node ## bundle the Script tab's editor again, after a change to its versions or imports

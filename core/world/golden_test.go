@@ -76,9 +76,17 @@ func TestGoldenHashes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got.String() != string(want) {
-		t.Errorf("hashes have changed; CONTRIBUTING.md says when they may, and what to do then\ngot\n%swant\n%s",
-			got.String(), want)
+	for line := range strings.Lines(got.String()) {
+		_, name, _ := strings.Cut(strings.TrimSpace(line), "  ")
+		switch {
+		case !strings.Contains(string(want), "  "+name+"\n"):
+			t.Errorf("%s is new; see \"Change simulated behavior\" in CONTRIBUTING.md for how to record it", name)
+		case !strings.Contains(string(want), line):
+			t.Errorf("the run of %s has changed; CONTRIBUTING.md says when it may, and what to do then", name)
+		}
+	}
+	if !t.Failed() && got.String() != string(want) {
+		t.Errorf("%s lists a script that is gone", goldenFile)
 	}
 }
 

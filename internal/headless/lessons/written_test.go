@@ -20,6 +20,9 @@ const dir = "../../../lessons"
 // written holds the files that are made of the lessons to the lessons, unless only some were taken.
 func written(t *testing.T, list []*Lesson) {
 	if slices.ContainsFunc(list, func(l *Lesson) bool { return len(l.AtWork) == 0 }) {
+		if *rewrite {
+			t.Error("the index can only be rewritten when all lessons run; use `make lessons`")
+		}
 		return
 	}
 	for i, ids := range Covered(list) {

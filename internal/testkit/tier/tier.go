@@ -2,7 +2,11 @@
 // TIER=full, which `make test-full` sets, runs all of it.
 package tier
 
-import "os"
+import (
+	"flag"
+	"os"
+	"strings"
+)
 
 // Full reports whether sweeps run in full. Call it inside a test, so that Go's test cache knows about the variable.
 func Full() bool { return os.Getenv("TIER") == "full" }
@@ -15,10 +19,20 @@ func Choose[T any](sample, full T) T {
 	return sample
 }
 
-// Every returns every nth case, starting with the first. The full tier gets all of them.
+// WantsAll reports whether no case may be left out: in the full tier, and when -run names a subtest, which would
+// otherwise pass without running if it were not in the sample.
+func WantsAll() bool {
+	run := flag.Lookup("test.run")
+	return Full() || run != nil && strings.Contains(run.Value.String(), "/")
+}
+
+// Every returns every nth case, starting with the first, or else all of them; see WantsAll.
 func Every[T any](n int, cases []T) []T {
+	if WantsAll() {
+		return cases
+	}
 	var chosen []T
-	for i := 0; i < len(cases); i += Choose(n, 1) {
+	for i := 0; i < len(cases); i += n {
 		chosen = append(chosen, cases[i])
 	}
 	return chosen
