@@ -14,9 +14,16 @@ import (
 var layers = []string{"internal/base", "core", "internal/ops", "internal/headless", "internal/live", "web", "wasm",
 	"internal/publish", "internal/testkit", "cmd", "test"}
 
-// belongsTo places the packages that are not in their layer's folder. The first two have types in public signatures,
-// so their import paths cannot change. The third is shared by core/ and web/, and must not become public.
-var belongsTo = map[string]string{"internal/msg": "internal/base", "internal/etcdlog": "core", "internal/steps": "core"}
+// belongsTo places the packages that are not in their layer's folder.
+var belongsTo = map[string]string{
+	// Their types appear in public signatures, so their import paths cannot change.
+	"internal/msg":     "internal/base",
+	"internal/etcdlog": "core",
+	// It is shared by core/ and web/, and must not become public.
+	"internal/steps": "core",
+	// Only packages below web/ may import pictures.
+	"web/internal/draw/picture/picturetest": "internal/testkit",
+}
 
 // coreLayers are the layers of core/ in ARCHITECTURE.md, from the bottom up. Helpers in core/internal have none.
 var coreLayers = []string{

@@ -15,9 +15,10 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 	l, s := &e.learns, &e.learns.shift
 	if t := l.next; t.OnCall() && e.play.Doing() == player.Preparing {
 		all := len(t.File().Start)
+		percent := 100 * (all - l.runner.Left()) / (all + 1)
 		f.Lesson.OnCall = true
 		f.Card = &wire.LessonCard{ID: t.File().ID, Title: t.Prose.Title, Step: wire.Act, Observe: t.Prose.Observe,
-			Act: t.Prose.Act, Drill: &wire.Drill{Seed: s.seed, Opening: true, Percent: 100 * (all - len(l.script)) / (all + 1)}}
+			Act: t.Prose.Act, Drill: &wire.Drill{Seed: s.seed, Opening: true, Percent: percent}}
 		return
 	}
 	if f.Card == nil || f.Card.Drill == nil {

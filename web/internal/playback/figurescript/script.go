@@ -109,7 +109,8 @@ func (sc *Script) Has(control string) bool { return slices.Contains(sc.Controls,
 
 // OffersBack reports whether the figure has a Back button, as every one with steps does.
 func (sc *Script) OffersBack() bool {
-	return sc.Has("back") || slices.ContainsFunc(sc.Program.Buttons, func(s Section) bool { return s.Kind == walkthrough.Step })
+	isStep := func(s Section) bool { return s.Kind == walkthrough.Step }
+	return sc.Has("back") || slices.ContainsFunc(sc.Program.Buttons, isStep)
 }
 
 // world returns the run at its end.
