@@ -118,7 +118,7 @@ func (p *Program) Section(n int) *Section {
 	return &p.Buttons[n-1]
 }
 
-// VerifyEach is verify for the editor, which wants the first mistake of every section. It numbers them as section does.
+// VerifyEach is verify for the editor, which wants the first mistake of every section. It numbers them as Section does.
 func (p *Program) VerifyEach() []error {
 	mistakes := make([]error, 1+len(p.Buttons))
 	lists := make([][]steps.Line, len(mistakes))

@@ -29,7 +29,7 @@ func (sc *Script) Sweeps() bool {
 	return sc.Player.View != nil && sc.Player.View.ID == curve.View.ID && len(sc.Player.Controls) > 0
 }
 
-// startSweep takes the place of the setup that start has begun.
+// startSweep takes the place of the setup that Start has begun.
 func (sc *Script) startSweep() error {
 	if len(sc.Player.Controls[0].Values) > maxSweepRuns {
 		return &Mistake{Text: tr.T("A curve can compare at most %d values.", maxSweepRuns)}
