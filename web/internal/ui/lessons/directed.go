@@ -32,7 +32,7 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	if place, of := x.place(l.ID); place > 0 {
 		p.where = tr.T("Lesson %d of %d", place, of) + " · " + p.where
 	}
-	p.buttons = h.List(h.If(l.Step > wire.Predict, back(true)), p.buttons)
+	p.buttons = h.List(h.If(l.Step > wire.Predict, backButton(true)), p.buttons)
 	p.more = []any{x.Lists.allLessons(), h.List(p.more...), quiet(explore, tr.T("Explore"))}
 	return h.List(p.nodes(),
 		// The style sheet puts it where no other button takes its place when the animation ends.

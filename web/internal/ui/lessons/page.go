@@ -41,7 +41,7 @@ func primary(a action.Action, label string, ready bool) h.Node {
 		widget.Kbd("N"))
 }
 
-func back(possible bool) h.Node {
+func backButton(possible bool) h.Node {
 	return h.Button(action.InLesson(wire.LessonBack), h.Key("back"), h.If(!possible, h.State("aria-disabled", true)),
 		tr.T("Back"), widget.Kbd("B"))
 }

@@ -29,7 +29,7 @@ func (x *Index) WalkthroughCard(l *wire.LessonCard, p *slide.Page, editor string
 
 	card.close = widget.Close(action.CloseLessons, tr.T("Close the walkthrough"))
 	if s.Steps > 0 {
-		card.buttons = h.List(back(p.CanGoBack), slideOnward(p))
+		card.buttons = h.List(backButton(p.CanGoBack), slideOnward(p))
 	}
 	card.more = []any{quiet(explore, tr.T("Explore")),
 		h.If(!x.Lists.NewTab, quiet(action.Present, tr.T("Present"))),
