@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 )
 
 // start reads and validates a line as a shell would pass it: variables first, and then flags. The file is etcd.yaml.
@@ -129,5 +130,12 @@ func TestOneClientPortCanServeBothSchemes(t *testing.T) {
 	}
 	if want := []bool{false, true, false}; !slices.Equal(both, want) { // The peer port comes first.
 		t.Errorf("got %v, want %v", both, want)
+	}
+}
+
+func TestHelp(t *testing.T) {
+	for _, v := range []version.Etcd{version.Etcd36, version.Etcd37} {
+		_, exit := Read([]string{"--help"}, nil, nil, v)
+		golden.Record(t, exit.Stdout)
 	}
 }

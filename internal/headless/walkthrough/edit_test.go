@@ -3,6 +3,8 @@ package walkthrough
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/base/controls"
 )
 
 func TestEdits(t *testing.T) {
@@ -66,4 +68,16 @@ func FuzzParseKeepsEveryLine(f *testing.F) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})
+}
+
+func TestStepsAndSlidersShareOneLimit(t *testing.T) {
+	text := "slider $n N: 1 2\n" + strings.Repeat("step A\n", controls.Most-2)
+	add := Edit{Verb: AddStep, Text: "B"}
+	full, _, err := Apply(text, add)
+	if err != nil {
+		t.Fatalf("the last step that fits is refused: %v", err)
+	}
+	if unchanged, _, err := Apply(full, add); err == nil || unchanged != full {
+		t.Errorf("one step too many gets the error %v", err)
+	}
 }

@@ -34,3 +34,20 @@ func TestEverySizeIsComparedWithEveryKnownQuota(t *testing.T) {
 		}
 	}
 }
+
+func TestWhenFreeSpaceMatters(t *testing.T) {
+	for _, c := range []struct {
+		size, free, quota int64
+		want              bool
+	}{
+		{10e6, 8e6, 2e9, true}, {10e6 + 1, 8e6, 2e9, false}, {9e6, 8e6 - 1, 2e9, false}, // four fifths, and at least 8 MB
+		{200e6, 100e6, 2e9, true}, {200e6 + 1, 100e6, 2e9, false}, {190e6, 100e6 - 1, 2e9, false}, // half, and 100 MB
+		{20e6, 10e6, 40e6, true}, {20e6, 10e6, 40e6 + 1, false}, // half, in a file that takes half of the quota
+	} {
+		r := diagnose(t, fmt.Sprintf("etcd_mvcc_db_total_size_in_bytes %d\netcd_mvcc_db_total_size_in_use_in_bytes %d\n"+
+			"etcd_server_quota_backend_bytes %d\n", c.size, c.size-c.free, c.quota))
+		if got := first(r) == "fragmented"; got != c.want {
+			t.Errorf("%+v: got %v", c, ids(r))
+		}
+	}
+}
