@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 )
 
 // call is a request from one of the site's own pages.
@@ -71,7 +72,7 @@ func (s *Sessions) Call(id int, name string, field func(name string) string) Rep
 	}
 
 	value, err := answer(call{sessions: s, id: id, text: field})
-	var mistake *Mistake
+	var mistake *figurescript.Mistake
 	switch {
 	case errors.As(err, &mistake):
 		return Reply{"error": mistake.Error(), "line": mistake.Line}

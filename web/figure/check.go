@@ -2,6 +2,7 @@ package figure
 
 import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 )
 
 // Result is what Check has seen.
@@ -13,7 +14,8 @@ type Result struct {
 
 // Check runs everything that a script says: the setup, then every button and step in order, and then each check
 // section after a setup of its own. Its error is a *Mistake, also for an expect line that does not hold.
-func Check(spec Spec) (Result, error) {
+func Check(spec Spec) (_ Result, err error) {
+	defer exportMistake(&err)
 	f, err := prepare(spec)
 	if err != nil {
 		return Result{Records: map[string]string{}}, err
@@ -27,10 +29,11 @@ func Check(spec Spec) (Result, error) {
 func (f *Figure) Buttons() int { return len(f.script.Program.Buttons) }
 
 // Press runs what the nth button or step of the script does, counting from 0.
-func (f *Figure) Press(n int) error {
+func (f *Figure) Press(n int) (err error) {
+	defer exportMistake(&err)
 	defer tr.Hold(f.catalog)()
 	if n < 0 || n >= len(f.script.Program.Buttons) {
-		return &Mistake{Text: "The script does not have that many buttons."}
+		return &figurescript.Mistake{Text: "The script does not have that many buttons."}
 	}
 	if err := f.script.PressSection(n); err != nil {
 		return err

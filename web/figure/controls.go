@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -137,7 +138,7 @@ func (f *Figure) request(verb, key, value string) error {
 	}
 	c, err := script.Parse(f.withEndpoints(text))
 	if err != nil {
-		return &Mistake{Text: tr.Error(err)}
+		return &figurescript.Mistake{Text: tr.Error(err)}
 	}
 	if f.drafted {
 		return f.typed(c.String(), true)

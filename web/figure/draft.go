@@ -21,9 +21,9 @@ type draft struct {
 	cache    figurescript.Cache
 	text     string
 	document *walkthrough.Document
-	mistakes []*Mistake // of each step, as far as they show without running it; step 0 is the start
-	taken    []outcome  // of the steps that have begun
-	running  bool       // the last of them has not ended
+	mistakes []*figurescript.Mistake // of each step, as far as they show without running it; step 0 is the start
+	taken    []outcome               // of the steps that have begun
+	running  bool                    // the last of them has not ended
 }
 
 func newDraft() *draft {
@@ -35,9 +35,9 @@ func newDraft() *draft {
 	return &draft{figure: f}
 }
 
-func asMistake(err error) (m *Mistake) {
+func asMistake(err error) (m *figurescript.Mistake) {
 	if err != nil && !errors.As(err, &m) {
-		m = &Mistake{Text: tr.Error(err)}
+		m = &figurescript.Mistake{Text: tr.Error(err)}
 	}
 	return m
 }
@@ -79,7 +79,9 @@ func (d *draft) read(text string, choices map[string]int) {
 	d.keep(kept)
 }
 
-func (d *draft) note(step int, m *Mistake) { d.mistakes[step] = cmp.Or(d.mistakes[step], m) }
+func (d *draft) note(step int, m *figurescript.Mistake) {
+	d.mistakes[step] = cmp.Or(d.mistakes[step], m)
+}
 
 // key identifies everything about a step that its outcome depends on, apart from the steps before it.
 func (d *draft) key(step int) string {
@@ -116,7 +118,7 @@ func (d *draft) viewAt(step int) string {
 }
 
 // mistakeIn returns what is wrong with a step, as far as is known.
-func (d *draft) mistakeIn(step int) *Mistake {
+func (d *draft) mistakeIn(step int) *figurescript.Mistake {
 	if d.mistakes[step] != nil || step >= len(d.taken) || d.taken[step].failure == nil {
 		return d.mistakes[step]
 	}

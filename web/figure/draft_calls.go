@@ -61,7 +61,7 @@ func (c call) desk() (*desk, error) {
 func (c call) shownDesk() (*desk, error) {
 	d := c.sessions.desks[c.id]
 	if d == nil || d.mistakeIn(0) != nil || len(d.taken) == 0 {
-		return nil, &Mistake{Text: tr.T("Fix the mistake in Start first.")}
+		return nil, &figurescript.Mistake{Text: tr.T("Fix the mistake in Start first.")}
 	}
 	d.figure.play.Skip()
 	return d, nil
@@ -87,7 +87,7 @@ func (c call) newMistake(before, after string, step int) error {
 	old := d.mistakes[step]
 	d.read(after, nil)
 	if m := d.mistakes[step]; m != nil && old == nil {
-		return &Mistake{Text: strings.TrimSpace(m.Text + " " + editor.Example(m.Source))}
+		return &figurescript.Mistake{Text: strings.TrimSpace(m.Text + " " + editor.Example(m.Source))}
 	}
 	return nil
 }

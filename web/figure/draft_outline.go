@@ -21,7 +21,7 @@ type outcome struct {
 	key      string
 	heading  int // its line at the time
 	commands int // how many the run had before it
-	failure  *Mistake
+	failure  *figurescript.Mistake
 	warning  string   // about something that the author may well intend
 	waits    []string // how long each statement plays out, where the author might not expect it
 	caption  []string // text and values in turn

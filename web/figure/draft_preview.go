@@ -30,7 +30,7 @@ func previewDraft(c call) (any, error) {
 
 	reply := Reply{}
 	if m := d.mistakeIn(0); m != nil {
-		d.paint(mistakeNodes(&Mistake{Source: m.Source, Text: m.Text}), reply)
+		d.paint(mistakeNodes(&figurescript.Mistake{Source: m.Source, Text: m.Text}), reply)
 		return object(reply), nil
 	}
 	f.script.Problem = ""

@@ -23,10 +23,6 @@ type Spec struct {
 	Catalog  string // a PO file to translate with; "" is English
 }
 
-// Mistake is an error in a Spec. It has the script's Line from 1, or 0 if the mistake is elsewhere, the Source of that
-// line, and a Text that says what is wrong.
-type Mistake = figurescript.Mistake
-
 // Figure is a Spec and its run. It is used by one goroutine.
 type Figure struct {
 	script  *figurescript.Script
@@ -52,7 +48,8 @@ func newFigure() *Figure {
 }
 
 // New returns a figure whose setup has run. Its error is a *Mistake.
-func New(spec Spec) (*Figure, error) {
+func New(spec Spec) (_ *Figure, err error) {
+	defer exportMistake(&err)
 	f, err := prepare(spec)
 	if err != nil {
 		return nil, err
@@ -91,6 +88,7 @@ func Views() (ids []string) { return figurescript.Views() }
 
 // Do runs commands to their end, and returns what they printed. An exit code other than 0 is not an error.
 func (f *Figure) Do(lines string) (output string, err error) {
+	defer exportMistake(&err)
 	defer tr.Hold(f.catalog)()
 	if err := f.typed(lines, true); err != nil {
 		return "", err

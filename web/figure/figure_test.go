@@ -187,3 +187,16 @@ func TestPicturesAndLanguages(t *testing.T) {
 	wantIn(t, start(t, spec).HTML("/"), "Đặt lại")
 	wantIn(t, f.HTML("/"), ">Reset<")
 }
+
+func TestEveryEntryPointReturnsAMistake(t *testing.T) {
+	broken := figure.Spec{Script: "button Restart\nrestart n1"}
+	_, checked := figure.Check(broken)
+	_, recorded := figure.Record(broken, figure.Wide, false, nil)
+	_, done := start(t, broken).Do("crush n1")
+	for name, err := range map[string]error{"Check": checked, "Record": recorded, "Do": done,
+		"Press": start(t, broken).Press(0)} {
+		if m, is := errors.AsType[*figure.Mistake](err); !is || !strings.HasPrefix(m.Error(), "Line ") {
+			t.Errorf("%s returns %#v", name, err)
+		}
+	}
+}

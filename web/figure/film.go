@@ -26,7 +26,8 @@ type Film struct {
 
 // Record presses a figure's steps and buttons in order, at a width in CSS pixels. Without motion, the film has one
 // frame for the setup and one for each press. Progress may be nil.
-func Record(spec Spec, width float64, motion bool, progress func(step, steps int)) (*Film, error) {
+func Record(spec Spec, width float64, motion bool, progress func(step, steps int)) (_ *Film, err error) {
+	defer exportMistake(&err)
 	m, err := newFilm(spec, width, motion)
 	if err != nil {
 		return nil, err

@@ -178,7 +178,7 @@ func pieceNodes(p figurescript.Piece) (nodes []h.Node) {
 }
 
 // mistakeNodes show a mistake in place of the figure.
-func mistakeNodes(e *Mistake) []h.Node {
+func mistakeNodes(e *figurescript.Mistake) []h.Node {
 	return h.List(h.El("div", h.Class("etcd-figure ef-mistake"), h.Role("alert"), h.El("p", e.Error()),
 		h.If(e.Source != "", h.El("pre", e.Source))))
 }

@@ -115,7 +115,7 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 		fatal, err = f.answer(t, reply)
 		f.repeat.on = f.repeat.on && err == nil
 	}
-	if mistake := (*Mistake)(nil); errors.As(err, &mistake) {
+	if mistake := (*figurescript.Mistake)(nil); errors.As(err, &mistake) {
 		reply["line"], reply["error"] = mistake.Line, mistake.Text
 		if fatal {
 			s.Close(id)
@@ -164,7 +164,7 @@ func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
 	tooFar := p.Run.World().Turn() > s.sought+figurescript.MaxTurns
 	if p.Doing() == player.Seeking && (tooFar || figurescript.OutOfMemory()) {
 		p.Job = nil
-		return false, &Mistake{Text: figurescript.TooMuch()}
+		return false, &figurescript.Mistake{Text: figurescript.TooMuch()}
 	}
 	p.Playing = p.Playing && !figurescript.OutOfMemory()
 	if err := s.continueRepeating(t); err != nil {

@@ -64,6 +64,8 @@ func TestWhatTheEditorOffers(t *testing.T) {
 			golden.Record(t, step)
 		}
 
+		golden.Record(t, "trials:", a.call(outlined, "outline").(object)["trials"])
+
 		// The menus are long, so only one moment of each template is written out.
 		a.step = len(steps) / 2
 		for _, name := range menus {

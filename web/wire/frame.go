@@ -2,7 +2,7 @@ package wire
 
 import (
 	"github.com/etcdscope/etcdscope/core/mark"
-	"github.com/etcdscope/etcdscope/web/internal/draw/slide"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 )
 
 // Frame is everything that is shown at one instant, ready to be laid out. Names are "n1" for members, "c1" for clients.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
-	"github.com/etcdscope/etcdscope/web/internal/draw/slide"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"

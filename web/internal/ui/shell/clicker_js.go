@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
-	"github.com/etcdscope/etcdscope/web/internal/draw/slide"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
 	"github.com/etcdscope/etcdscope/web/wire"
 )

@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
-	"github.com/etcdscope/etcdscope/web/internal/draw/slide"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
 	"github.com/etcdscope/etcdscope/web/internal/ui/menu"

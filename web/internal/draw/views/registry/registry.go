@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
-	"github.com/etcdscope/etcdscope/web/internal/draw/slide"
 	"github.com/etcdscope/etcdscope/web/internal/draw/stepview"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/access"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/catchup"
@@ -30,6 +29,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/timeline"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/watches"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"

@@ -1,4 +1,6 @@
 // Package slide describes what the simulator page shows of a walkthrough. web/internal/present/slideshow fills it in.
+//
+// It belongs to the present folder, but cannot move there: its path is part of the type of a field of wire.Frame.
 package slide
 
 // LessonID stands for any walkthrough where the page expects a lesson, whose place on the page it takes.
