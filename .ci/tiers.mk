@@ -114,4 +114,4 @@ nightly-stress: judges-stress
 
 # A sample this small varies widely, so the limit only notices a collapse. Read the survivors in the log.
 nightly-mutants:
-	$(SUBMAKE) random-mutants MUTANTS=30 LEAST_CAUGHT=50
+	$(SUBMAKE) random-mutants MUTANTS=30 LEAST_CAUGHT=60

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"image/png"
 	"io/fs"
+	"maps"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -14,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
 	"github.com/etcdscope/etcdscope/internal/publish/search"
+	"github.com/etcdscope/etcdscope/internal/testkit/golden"
 )
 
 // fixture returns a module with the guide in testdata, whose chapter is padded to five minutes at the end of a line.
@@ -158,5 +161,14 @@ func TestMetricListWithCRLF(t *testing.T) {
 	metricList = strings.ReplaceAll(original, "\n", "\r\n")
 	if err := new(Page).checkMetrics("etcd_server_has_leader", 1); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestEveryPageOfASmallGuide(t *testing.T) {
+	files := built(t)
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if strings.HasSuffix(name, ".html") {
+			golden.Record(t, golden.Layout(string(files[name])), name)
+		}
 	}
 }

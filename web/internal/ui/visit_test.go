@@ -219,3 +219,16 @@ func TestAWalkthroughOnAProjector(t *testing.T) {
 	v.does("tries something", wire.Action{Kind: wire.Do, Text: "crash n2"})
 	v.does("returns", wire.Action{Kind: wire.Return})
 }
+
+func TestAWalkthroughWithAQuestion(t *testing.T) {
+	v := visit(t)
+	link := walkthrough.Link{Script: v.read("internal/publish/starters/templates/en/partition.etcd")}
+	v.does("opens it", wire.Action{Kind: wire.Open, Text: link.Fragment()})
+	for v.frame.Walkthrough.Next != "" {
+		v.presses(wire.LessonNext, 0)
+		if v.frame.Lesson.Step == wire.Predict {
+			v.presses(wire.LessonAnswer, 1)
+		}
+	}
+	v.presses(wire.LessonSkip, 0)
+}

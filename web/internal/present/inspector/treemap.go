@@ -90,9 +90,10 @@ func (s *Session) nameWithin(prefix, name string) string {
 	added := name[len(prefix):]
 	if prefix == "" && s.db.Kubernetes {
 		added = s.db.Short(name)
-		if added == "minions/" {
+		switch added {
+		case "minions/":
 			return "nodes (minions)"
-		} else if added == "services/specs/" {
+		case "services/specs/":
 			return "services"
 		}
 	}
