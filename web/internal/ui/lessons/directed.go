@@ -155,7 +155,7 @@ func verdict(l *wire.LessonCard, right string) h.Node {
 		if o.Held && varied {
 			p.With(h.El("b", tr.T("With these settings, the answer is:")), " ", widget.Inline(o.Text))
 		} else if o.Held {
-			p.With(judgment(answered(l), o.Chosen, right), " ", widget.Inline(o.Text))
+			p.With(answerLead(answered(l), o.Chosen, right), " ", widget.Inline(o.Text))
 		}
 	}
 	for _, o := range l.Options {

@@ -57,8 +57,8 @@ func controls(l *wire.LessonCard) any {
 	return h.If(len(l.Controls) > 0, list)
 }
 
-// judgment introduces the right answer to a question. Praise is what it says to a reader who has chosen that one.
-func judgment(hasAnswered, isRight bool, praise string) h.Node {
+// answerLead introduces the right answer to a question. It uses the text in praise if the reader chose that answer.
+func answerLead(hasAnswered, isRight bool, praise string) h.Node {
 	switch {
 	case isRight:
 		return h.El("b", h.Class("right"), "✓ "+praise)

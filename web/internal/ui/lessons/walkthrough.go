@@ -88,7 +88,7 @@ func slideAnswer(p *slide.Page) []h.Node {
 	if q == nil || len(q.Correct) == 0 {
 		return nil
 	}
-	lead := judgment(p.Chosen != "", slices.Contains(q.Correct, p.Chosen), tr.T("You predicted correctly:"))
+	lead := answerLead(p.Chosen != "", slices.Contains(q.Correct, p.Chosen), tr.T("You predicted correctly:"))
 	return h.List(h.El("p", h.Key("outcome"), h.Class("outcome"), h.El("small", widget.Inline(q.Text)), " ", lead, " ",
 		widget.Inline(strings.Join(q.Correct, " / "))))
 }
