@@ -38,7 +38,9 @@ for target in "${targets[@]}"; do
 		if [ ! -f "$old" ]; then
 			mkdir -p "$work/$baseline"
 			git archive "$baseline" | tar -x -C "$work/$baseline"
-			(cd "$work/$baseline" && "$cache/apidiff" -m -w "$work/old.api" "$module")
+			# The baseline is compiled only for its types, so it need not be optimized.
+			(cd "$work/$baseline" && GOFLAGS="${GOFLAGS:-} '-gcflags=./...=-N -l -dwarf=false'" \
+				"$cache/apidiff" -m -w "$work/old.api" "$module")
 			mv "$work/old.api" "$old"
 		fi
 		"$cache/apidiff" -m -incompatible "$old" "$work/new.api" >"$work/report" 2>"$work/log" ||

@@ -15,9 +15,11 @@ GO_TEST = GOGC=400 $(GO) test -timeout $(TIMEOUT)
 #   - The compiler spends a third of its time collecting garbage unless it may use more memory.
 #   - Inlining costs another third, and pays for itself only in the packages where tests spend their time.
 #   - Test binaries are linked without debug information anyway, and `make vet` runs go vet.
-INLINED = runtime internal/... bytes cmp math/bits slices strings sync/... unicode/utf8 \
-	github.com/etcdscope/etcdscope/core/...
-test ci lint mutants random-mutants $(STAGES): export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB' \
+INLINED = runtime internal/... bytes cmp compress/... fmt image/... maps math math/bits slices strconv strings \
+	sync/... unicode/utf8 $(addprefix github.com/etcdscope/etcdscope/,$(OUR_INLINED))
+OUR_INLINED = core/... web/view web/scene web/raster web/internal/narrate/... web/internal/draw/picture/... \
+	web/internal/playback/readings
+test ci lint mutants random-mutants $(STAGES): export GOFLAGS += -vet=off '-toolexec=env GOGC=off GOMEMLIMIT=2GiB' \
 	'-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 
 $(STAGES) $(NIGHTLY_STAGES): export TIER = full

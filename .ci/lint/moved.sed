@@ -1,4 +1,4 @@
-# Where the directories of older-files.txt are now.
+# Where the directories and files of older-files.txt are now.
 s|^internal/runner/|internal/headless/runner/|
 s|^internal/swarm/|internal/headless/swarm/|
 s|^internal/lessons/|internal/headless/lessons/|
@@ -11,3 +11,4 @@ s|^internal/sitetest/|internal/testkit/sitetest/|
 s|^internal/classtest/|internal/testkit/classtest/|
 s|^internal/serve/|internal/publish/assets/|
 s|^internal/tidy/|test/tidy/|
+s|^core/monitor/metrics_test.go|core/monitor/transcripts/metrics_test.go|

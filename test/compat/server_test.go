@@ -30,7 +30,8 @@ func startDevserver(t *testing.T) (home string) {
 	dir, program := t.TempDir(), os.Getenv("DEVSERVER")
 	if program == "" {
 		program = filepath.Join(dir, "devserver")
-		if out, err := exec.Command("go", "build", "-o", program, "../../cmd/devserver").CombinedOutput(); err != nil {
+		build := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "../../cmd/devserver")
+		if out, err := build.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}

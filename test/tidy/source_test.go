@@ -48,6 +48,8 @@ type room struct {
 	fset  *token.FileSet
 	files []file
 	info  types.Info // of the files that are no tests; empty until check fills it
+
+	written []ast.Expr // the result of writes, kept because it is compared with every other room
 }
 
 func (r *room) finding(n ast.Node, msg string) finding { return finding{r.fset.Position(n.Pos()), msg} }

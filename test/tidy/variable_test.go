@@ -55,12 +55,15 @@ func (r *room) variables() []*ast.ValueSpec {
 func checkForeignWrites(r, owner *room) []finding {
 	var found []finding
 	base := path.Base(owner.path)
+	if r.written == nil {
+		r.written = r.writes()
+	}
 	for _, s := range owner.variables() {
 		for _, name := range s.Names {
 			if !name.IsExported() {
 				continue
 			}
-			for _, target := range r.writes() {
+			for _, target := range r.written {
 				if writesTo(target, base, name.Name) {
 					found = append(found, r.finding(target, "write to "+base+"."+name.Name+": it is a constant; copy it first"))
 				}

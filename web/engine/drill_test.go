@@ -26,7 +26,7 @@ func (l *learner) waits(seconds int) {
 	l.t.Helper()
 	end := l.now() + sim.Time(seconds)*sim.Second
 	for i := 0; l.now() < end; i++ {
-		l.tick(100 * time.Millisecond)
+		l.keep(l.idles(250 * time.Millisecond))
 		if i > 10_000 {
 			l.t.Fatal("time does not pass")
 		}

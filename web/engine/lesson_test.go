@@ -22,7 +22,10 @@ type learner struct {
 }
 
 func (l *learner) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
-	r := l.tester.tick(elapsed, acts...)
+	return l.keep(l.tester.tick(elapsed, acts...))
+}
+
+func (l *learner) keep(r wire.Reply) wire.Reply {
 	if r.Kept != nil {
 		l.kept = r.Kept.Link
 	}

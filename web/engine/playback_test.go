@@ -39,6 +39,17 @@ func (p *tester) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
 	return r
 }
 
+// idles lets wall time pass without asking for a whole frame, which costs far more than the simulation.
+func (p *tester) idles(elapsed time.Duration) wire.Reply {
+	p.t.Helper()
+	p.clock = p.clock.Add(elapsed)
+	r, _ := p.engine.Tick(wire.Tick{Version: wire.Version, Elapsed: int64(elapsed / time.Microsecond), NoTables: true})
+	if r.Fatal != "" {
+		p.t.Fatal(r.Fatal)
+	}
+	return r
+}
+
 func (p *tester) now() sim.Time { return p.engine.run.World().Now() }
 
 // arrives ticks until no work is under way, and returns what was said, and what the work was called meanwhile.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/figure"
 )
 
@@ -20,10 +21,11 @@ func mustRender(t *testing.T, input string, args ...string) (printed string) {
 	return out.String()
 }
 
-func TestRenderKeepsAFiveStepGIFUnderTwoMegabytes(t *testing.T) {
-	t.Parallel()
-	file := filepath.Join(t.TempDir(), "five.gif")
-	if printed := mustRender(t, "", "-o", file, "../../../test/recipes/walkthrough.etcd"); printed != "" {
+// renderGIF returns the animation of a script, and the size of its file.
+func renderGIF(t *testing.T, stdin, path string) (*gif.GIF, int) {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "steps.gif")
+	if printed := mustRender(t, stdin, "-o", file, path); printed != "" {
 		t.Errorf("without a terminal it printed %q", printed)
 	}
 	data, err := os.ReadFile(file)
@@ -34,8 +36,29 @@ func TestRenderKeepsAFiveStepGIFUnderTwoMegabytes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(data) >= 2e6 || len(animation.Image) < 100 {
-		t.Errorf("the GIF has %d bytes and %d frames", len(data), len(animation.Image))
+	return animation, len(data)
+}
+
+func TestAGIFStoresOnlyWhatChanges(t *testing.T) {
+	t.Parallel()
+	animation, _ := renderGIF(t, "step Write\nput image v1\n", "-")
+	frames := animation.Image
+	if len(frames) < 10 {
+		t.Fatalf("a write takes only %d frames", len(frames))
+	}
+	if whole, middle := frames[0].Rect, frames[len(frames)/2].Rect; middle == whole || !middle.In(whole) {
+		t.Errorf("the first frame is %v, and a later one %v", whole, middle)
+	}
+}
+
+func TestRenderKeepsAFiveStepGIFUnderTwoMegabytes(t *testing.T) {
+	if !tier.Full() {
+		t.Skip("slow; runs with TIER=full")
+	}
+	t.Parallel()
+	animation, size := renderGIF(t, "", "../../../test/recipes/walkthrough.etcd")
+	if size >= 2e6 || len(animation.Image) < 100 {
+		t.Errorf("the GIF has %d bytes and %d frames", size, len(animation.Image))
 	}
 }
 

@@ -80,8 +80,24 @@ func Lookup(name string, minor int64) (known, isSwitch bool) {
 	return known && !missing, isSwitch
 }
 
+// in reports whether a name is one of the words of a list. Starting a member asks this thousands of times, so it does
+// not split the list.
 func in(list, name string) bool {
-	return strings.Contains(list, name) && slices.Contains(strings.Fields(list), name)
+	if name == "" || strings.ContainsAny(name, " \t\n") {
+		return false
+	}
+	isBoundary := func(i int) bool { return i < 0 || i == len(list) || list[i] <= ' ' }
+	for from := 0; ; {
+		offset := strings.Index(list[from:], name)
+		if offset < 0 {
+			return false
+		}
+		start := from + offset
+		from = start + len(name)
+		if isBoundary(start-1) && isBoundary(from) {
+			return true
+		}
+	}
 }
 
 // Names returns the flags of etcd 3.minor in alphabetical order, for 3.6 and later.

@@ -51,6 +51,7 @@ func TestOnlyTheBrowserBinaryMayExceedCloudflaresLimit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	published, _ := mustPublish(t, "wasm")
 	for _, c := range []struct {
 		what             string
 		enlarge, remove  string // each is a glob, because the names contain hashes
@@ -64,8 +65,11 @@ func TestOnlyTheBrowserBinaryMayExceedCloudflaresLimit(t *testing.T) {
 		{"no gzip copy", "", "app.*.wasm.gz", `compressed copies: .*\.gz`},
 	} {
 		t.Run(c.what, func(t *testing.T) {
-			dir, _ := mustPublish(t, "wasm")
-			var err error
+			dir := t.TempDir()
+			err := os.CopyFS(dir, os.DirFS(published))
+			if err != nil {
+				t.Fatal(err)
+			}
 			if c.enlarge != "" {
 				err = os.Truncate(mustFind(t, dir, c.enlarge), maxFileBytes+1)
 			} else {

@@ -136,7 +136,7 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 
 func TestRandomRuns(t *testing.T) {
 	seed, _ := strconv.ParseUint(os.Getenv("SEED"), 10, 64)
-	from, n := max(seed, 1)*100_000, tier.Choose(10, 500)
+	from, n := max(seed, 1)*100_000, tier.Choose(3, 500)
 	if *runs > 0 {
 		n = *runs
 	}

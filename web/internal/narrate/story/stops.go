@@ -155,7 +155,8 @@ func (s *Story) isCompleteAfter(turn uint64) bool {
 func background(w *world.World) Stop {
 	stop := waitUntil(w.Now() + pace.ElectionTimeout(w))
 	limit := w.Now() + slowestLoad
-	for seq := w.Journal().Next(); w.Now() < limit && w.Step(); {
+	for seq, ended := w.Journal().Next(), false; !ended; {
+		ended = w.Advance(limit, 1) || w.Broken() != nil // Step would search a whole day of a lone member's silence.
 		for ; seq < w.Journal().Next(); seq++ {
 			switch r := w.Journal().At(seq); {
 			case r.Kind == journal.AtClient && r.Client.Kind == client.Returned && r.Client.Operation.Request.Load != 0:

@@ -79,3 +79,17 @@ func TestTheStoryNamesAFailedHandshake(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestTheSearchForABackgroundEventIsShort(t *testing.T) {
+	cfg, _ := config.Parse([]config.Pair{{Key: "members", Value: "1"}})
+	w, err := world.New(cfg, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const start = 10 * sim.Second
+	w.Advance(start, math.MaxInt32)
+	background(w)
+	if w.Now() != start+slowestLoad {
+		t.Errorf("it searched until %v", w.Now())
+	}
+}

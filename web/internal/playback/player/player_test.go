@@ -208,3 +208,25 @@ func TestALinkSaysWhetherItReplaysExactly(t *testing.T) {
 		}
 	}
 }
+
+func TestAStepDoesNotSearchADayOfSilence(t *testing.T) {
+	v := newViewer(t)
+	cfg, _ := config.Parse([]config.Pair{{Key: "hosts", Value: "empty"}})
+	if err := v.Begin(cfg, nil); err != nil {
+		t.Fatal(err)
+	}
+	v.gives("shell 'etcd &'")
+	v.does(wire.Seek, int64(10*sim.Second))
+	v.does(wire.Step, 1)
+	if now := v.Run.World().Now(); now != 10*sim.Second || !strings.HasPrefix(v.notes, "Nothing happens in the next") {
+		t.Errorf("at %v the player says %q", now, v.notes)
+	}
+
+	v.gives("shell 'sleep 600; etcdctl put image v1'")
+	for range 10 {
+		v.does(wire.Step, 1)
+	}
+	if now := v.Run.World().Now(); now < 10*sim.Minute {
+		t.Errorf("steps do not reach a distant event, but only %v", now)
+	}
+}

@@ -50,9 +50,7 @@ func (p *Player) Rewind(there bool, then func()) {
 func (p *Player) step(forward bool) {
 	p.Playing = false
 	if forward {
-		if !p.Run.Step() {
-			p.Note(tr.T("No more events are scheduled."))
-		}
+		p.stepForward()
 		return
 	}
 	there, ok := p.Run.StepBack(0)
@@ -60,6 +58,25 @@ func (p *Player) step(forward bool) {
 		p.Note(tr.T("You are at the start of the run."))
 	}
 	p.Rewind(there, nil)
+}
+
+// silentTurnsMost is how many turns a step searches for an event. An idle member that is alone takes turns forever
+// without one, and searching a whole day of them would freeze the page.
+const silentTurnsMost = 100_000
+
+func (p *Player) stepForward() {
+	scout := p.Run.World().Clone()
+	seq := scout.Journal().Next()
+	for turns := 0; scout.Journal().Next() == seq && turns < silentTurnsMost; turns++ {
+		scout.AdvanceTurns(scout.Turn() + 1)
+	}
+
+	_, hasMoreTurns := scout.NextTurn()
+	if scout.Journal().Next() == seq && hasMoreTurns && scout.Broken() == nil {
+		p.Note(tr.T("Nothing happens in the next %s.", tr.Span(scout.Now()-p.Run.World().Now())))
+	} else if !p.Run.Step() {
+		p.Note(tr.T("No more events are scheduled."))
+	}
 }
 
 // findMark returns the instant of the first mark of a class after an instant, or of the last one before it.

@@ -327,7 +327,7 @@ func TestABurstOfMessagesHasFewLabels(t *testing.T) {
 		if !tier.Full() && bursts >= 10 {
 			break
 		}
-		u.run("run 200us")
+		u.send(wire.Action{Kind: wire.Seek, N: u.frame.Playback.Now + 200})
 		if len(u.frame.Messages) > 12 {
 			bursts++
 			if strings.Count(u.shown(), "append ") > 2 {

@@ -1,4 +1,6 @@
-package monitor_test
+// Package transcripts_test tests core/monitor in whole runs. Inside that package, these tests would make Go compile the
+// whole simulator a second time, against the package's test build.
+package transcripts_test
 
 import (
 	"fmt"
@@ -23,7 +25,7 @@ import (
 // prints the text that Prometheus reads (help lines and empty buckets left out), "series n1" prints the chart of a
 // name, "alerts" what holds.
 func TestMetrics(t *testing.T) {
-	datadriven.Walk(t, "testdata/metrics", func(t *testing.T, path string) {
+	datadriven.Walk(t, "../testdata/metrics", func(t *testing.T, path string) {
 		var r *runner.Runner
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
