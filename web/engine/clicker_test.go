@@ -286,3 +286,29 @@ func TestControllersStartInOneBeat(t *testing.T) {
 		t.Errorf("the story is %+v", beats)
 	}
 }
+
+// Lessons in the first format have no steps, and teachers' own files may still use it.
+func TestClickerInALessonWithoutSteps(t *testing.T) {
+	lesson := lessonIn(t, "../../test/compat/testdata/9bb85aa4/lessons/", "S4")
+	l := newLecturer(t, wire.Action{Kind: wire.Learn, Lesson: lesson})
+	if f := l.does(pageDown); f.Card.Step != wire.Act {
+		t.Fatalf("Next at the question leads to %v", f.Card.Step)
+	}
+
+	before := l.does(gives("put image v2"))
+	after := l.does(pageDown)
+	if after.Card.Step != wire.Act || after.Playback.Turn <= before.Playback.Turn {
+		t.Errorf("Next during the task leads to %v, from turn %d to %d", after.Card.Step, before.Playback.Turn,
+			after.Playback.Turn)
+	}
+
+	for presses := 0; l.reply.Leaves == 0; presses++ {
+		if presses == 20 {
+			t.Fatal("Back never leaves the lesson")
+		}
+		after = l.does(pageUp)
+	}
+	if after.Card.Step != wire.Predict || l.reply.Leaves != -1 {
+		t.Errorf("Back leaves the lesson at %v, in the direction %d", after.Card.Step, l.reply.Leaves)
+	}
+}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 func begin(t *testing.T, script string) *runner.Runner {
@@ -44,13 +45,13 @@ func kubeadm(size int, flags map[string]string) Cluster {
 	return c
 }
 
-func eachScenario(t *testing.T, test func(*testing.T, *Finding)) {
+func eachScenario(t *testing.T, sampleEvery int, test func(*testing.T, *Finding)) {
 	causes := slices.Clone(Causes[:])
 	for _, x := range forms {
 		causes = append(causes, Cause{ID: Causes[x.cause].ID, Scenario: x.scenario})
 	}
-	for i := range causes {
-		if c := &causes[i]; c.Scenario != nil {
+	for _, cause := range tier.Every(sampleEvery, causes) {
+		if c := &cause; c.Scenario != nil {
 			t.Run(c.ID, func(t *testing.T) {
 				t.Parallel()
 				test(t, &Finding{Cause: c, Members: []string{"cp-1"}})
@@ -64,7 +65,7 @@ func TestScenariosShowTheFaultAndItsFix(t *testing.T) {
 	tuned := map[string]string{"heartbeat-interval": "500", "election-timeout": "5000", "snapshot-count": "100000",
 		"quota-backend-bytes": "8589934592", "pre-vote": "false", "auto-compaction-mode": "periodic",
 		"auto-compaction-retention": "5m0s", "max-request-bytes": "10485760"}
-	eachScenario(t, func(t *testing.T, f *Finding) {
+	eachScenario(t, 1, func(t *testing.T, f *Finding) {
 		for _, c := range []Cluster{{}, kubeadm(1, nil), kubeadm(5, tuned)} {
 			r := c.Reproduce(f, true)
 			if failed := execute(t, r.Script+r.Fix); failed != "" {
@@ -76,7 +77,7 @@ func TestScenariosShowTheFaultAndItsFix(t *testing.T) {
 
 func TestSymptomsNeedTheFaultAndRecoveryNeedsTheFix(t *testing.T) {
 	t.Parallel()
-	eachScenario(t, func(t *testing.T, f *Finding) {
+	eachScenario(t, 4, func(t *testing.T, f *Finding) {
 		for s, c := f.Cause.Scenario, (Cluster{}); s != nil; s, c = s.Alone, (Cluster{Size: 1}) {
 			noFault, noFix := *s, *s
 			noFault.Fault, noFix.Fix = "", ""

@@ -161,8 +161,11 @@ func TestRandomRuns(t *testing.T) {
 
 // The project's scripts reach states that random commands do not, such as restores and kubeadm nodes.
 func TestRegressionScripts(t *testing.T) {
+	if !tier.Full() {
+		t.Skip("TestEverySentenceComesUpAndIsTrue has a sample; TIER=full audits all of them")
+	}
 	h := newHearing(t)
-	for _, path := range tier.Every(25, glob(t, "../../../test/scripts/*.etcd")) {
+	for _, path := range glob(t, "../../../test/scripts/*.etcd") {
 		h.audit(readTrial(t, path))
 	}
 }
