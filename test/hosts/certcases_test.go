@@ -45,8 +45,12 @@ func served(urls, flags string, commands ...string) string {
 // alert, and then reports that failure instead. The simulator always reports the alert, so such a run is repeated.
 func unraced(program, args string) string {
 	return "echo == " + program + "\nfor i in $(seq 100); do " + program + " " + args + " > out 2>&1; code=$?\n" +
-		"grep -qiE 'broken pipe|reset by peer|curl: .(55|16|92)' out || break; done; cat out; echo; echo exit $code"
+		"grep -qiE 'broken pipe|reset by peer|curl: .(55|16|92)' out || break; echo '" + racedNote + "'; done\n" +
+		"cat out; echo; echo exit $code"
 }
+
+// racedNote is printed for each repetition, so that they can be counted. A summary leaves out notes.
+const racedNote = "note: repeated"
 
 func etcdctl(url, args string) string {
 	return unraced("etcdctl", "--command-timeout 2s --endpoints "+url+" "+args)

@@ -14,7 +14,10 @@ import (
 	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 )
 
-const loadsSystemCAs = "etcdctl must load the system's CAs and fail a handshake within its timeout to log the reason"
+const (
+	loadsSystemCAs = "etcdctl must load the system's CAs and fail a handshake within its timeout to log the reason"
+	writesFirst    = "a client may write to a closed connection before it has read the alert"
+)
 
 // certRaces marks the cases that may be tried again.
 var certRaces = map[string]retry.Race{
@@ -35,7 +38,11 @@ func compareRealCertCase(t *testing.T, version, files string, c certCase, simula
 	retry.Compare(t, func() []retry.Difference {
 		// The servers of an attempt end with its subtest.
 		t.Run("attempt", func(t *testing.T) {
-			actual = summarize(realShell(t, version)("cp " + files + "/* .\n" + c.script))
+			output := realShell(t, version)("cp " + files + "/* .\n" + c.script)
+			for range strings.Count(output, racedNote) {
+				retry.Count(t, writesFirst)
+			}
+			actual = summarize(output)
 		})
 		if len(actual) > 0 && slices.Equal(simulated, actual) {
 			return nil

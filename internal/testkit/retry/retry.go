@@ -41,6 +41,9 @@ func Compare(t testing.TB, attempt func() []Difference) {
 	suite.compare(t, attempt)
 }
 
+// Count adds a retry to the summary, for a test that repeats a single step of an attempt because of a race.
+func Count(t testing.TB, race Race) { suite.count(t, race) }
+
 // Main runs a package's tests, reports their retries and returns the exit code. Call it from TestMain.
 func Main(m *testing.M) int {
 	code := m.Run()
@@ -95,10 +98,14 @@ func (s *tally) compare(t testing.TB, attempt func() []Difference) {
 		}
 
 		t.Logf("trying again after attempt %d:\n%s", n, describe(differences))
-		s.mu.Lock()
-		s.retries = append(s.retries, fmt.Sprintf("%s: %s", t.Name(), differences[0].Race))
-		s.mu.Unlock()
+		s.count(t, differences[0].Race)
 	}
+}
+
+func (s *tally) count(t testing.TB, race Race) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.retries = append(s.retries, fmt.Sprintf("%s: %s", t.Name(), race))
 }
 
 func describe(differences []Difference) string {

@@ -37,6 +37,6 @@
 //   - When a counter is raised: some are when the answer has gone already. They are read until all agree (metrics,
 //     TestCounters). Durations are not compared, the counts of observations are. Bytes written to the log may differ by
 //     3 %, since checksums differ in length (compareLog).
-//   - What load does to a whole real server, such as a lease of a second that ends between two calls: a difference
-//     counts when it comes again (server, Report.Once).
+//   - What load does to a whole real server, such as a lease of a second that ends between two calls: such a difference
+//     counts if it recurs in a replay (server, raceIn).
 package await

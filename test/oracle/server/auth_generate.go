@@ -101,7 +101,7 @@ func (g *authGenerator) ordinary() any {
 			op = g.anywhere(g.leaseCall())
 		}
 		// A short lease would expire in real time if its revocation were denied.
-		if grant, isGrant := callOf(op).(api.LeaseGrant); !isGrant || grant.TTL >= 50 {
+		if grant, isGrant := callOf(op).(api.LeaseGrant); !isGrant || grant.TTL >= longTTL {
 			return op
 		}
 	}

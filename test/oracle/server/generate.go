@@ -175,7 +175,7 @@ func (g *generator) onAnswer(op any, a answer) {
 			g.named++
 		}
 		g.leases = append(g.leases, id)
-		if c.TTL < 50 {
+		if c.TTL < longTTL {
 			g.brief = id
 		}
 	case api.Alarm:

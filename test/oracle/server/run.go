@@ -36,7 +36,7 @@ type Report struct {
 	Auth        AuthTally      // empty without Options.Auth
 	Differ      int            // runs that ended with a difference
 	Found       []Mismatch     // the first of each class
-	Once        []error        // differences that did not come again when the run was repeated
+	Races       []error        // differences that a race explains, and that did not recur in a replay
 }
 
 // Mismatch is a run in which the two differ, as short as it could be made.
@@ -116,7 +116,9 @@ func (r *Report) one(o *Options, seed uint64, n int) error {
 	}
 	var done []any
 	var diff error
+	var hadShortLease bool // before the latest call, which may have revoked it
 	for len(done) < n && diff == nil {
+		hadShortLease = gen.brief != 0
 		op := ops.next()
 		done = append(done, op)
 		var a answer
@@ -139,11 +141,15 @@ func (r *Report) one(o *Options, seed uint64, n int) error {
 	}
 	replay := func(ops []any) (int, error) { return o.replay(ops, wire) }
 	shortest, err := shrink(done, replay, time.Now().Add(cmp.Or(o.Shrink, shrinkTime*time.Duration(max(1, o.Group)))))
-	if err == nil {
-		r.Differ--
-		r.Once = append(r.Once,
-			fmt.Errorf("seed %d, after %d calls, %s: %w", seed, len(done), literal(done[len(done)-1]), diff))
-		return nil
+	if err == nil { // The replay has agreed.
+		shortest = done
+		err = fmt.Errorf("%w\nThis did not recur in a replay", diff)
+		if race := raceIn(diff, hadShortLease); race != "" {
+			r.Differ--
+			r.Races = append(r.Races,
+				fmt.Errorf("seed %d, after %d calls: %w\n\t(a race: %s)", seed, len(done), diff, race))
+			return nil
+		}
 	}
 	r.Found = append(r.Found, Mismatch{seed, wire, shortest, err, class(diff), o.Group, n, o.Auth})
 	return nil

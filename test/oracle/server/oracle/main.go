@@ -51,8 +51,9 @@ func main() {
 	for i := range rep.Found {
 		rep.Found[i].Print(os.Stdout)
 	}
-	for _, once := range rep.Once {
-		fmt.Println("seen once, but not when it was repeated:", once)
+	fmt.Printf("oracle: retries of real etcd: %d, comparisons: %d\n", len(rep.Races), rep.Runs)
+	for _, race := range rep.Races {
+		fmt.Println(race)
 	}
 	if err != nil {
 		fmt.Println(err)
