@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 var (
@@ -95,9 +96,12 @@ func TestRecordedCertificateFaults(t *testing.T) {
 	if err := json.Unmarshal([]byte(readFile(t, certRecording)), &recorded); err != nil {
 		t.Fatal(err)
 	}
-	for _, version := range certVersions {
+	for v, version := range certVersions {
 		w := withCertificates(t, version)
-		for _, c := range certCases {
+		for i, c := range certCases {
+			if !tier.WantsAll() && i%len(certVersions) != v { // Each case runs with one version.
+				continue
+			}
 			name := version + " " + c.name
 			t.Run(name, func(t *testing.T) { compareCertCase(t, summarize(typed(t, w.Clone(), c.script)), recorded[name]) })
 		}

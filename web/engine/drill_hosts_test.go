@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 func TestTheUsualMistakesFailTheKubeadmDrill(t *testing.T) {
@@ -13,6 +15,7 @@ func TestTheUsualMistakesFailTheKubeadmDrill(t *testing.T) {
 		pods     = "crictl stop $(crictl ps -q --name kube)"
 		restart  = pods + "; sleep 5; systemctl restart kubelet"
 	)
+	repeats := []string{"every path", "not the mount", "a copy of the manifest"} // Others end at the same checks.
 	for name, c := range map[string]struct {
 		commands []string
 		passed   int // how many of the first checks
@@ -25,6 +28,9 @@ func TestTheUsualMistakesFailTheKubeadmDrill(t *testing.T) {
 		"a stale API server":     {[]string{"sed -i" + volume + manifest}, 2},
 		"stale kubelets":         {[]string{"sed -i" + volume + manifest, pods}, 3},
 	} {
+		if !tier.WantsAll() && slices.Contains(repeats, name) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			l := onCallIn(t, "O11", 1)
 			l.waits(120)

@@ -43,7 +43,7 @@ func (p *tester) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
 func (p *tester) idles(elapsed time.Duration) wire.Reply {
 	p.t.Helper()
 	p.clock = p.clock.Add(elapsed)
-	r, _ := p.engine.Tick(wire.Tick{Version: wire.Version, Elapsed: int64(elapsed / time.Microsecond), NoTables: true})
+	r, _ := p.engine.Tick(wire.Tick{Version: wire.Version, Elapsed: elapsed.Microseconds(), NoTables: true})
 	if r.Fatal != "" {
 		p.t.Fatal(r.Fatal)
 	}
