@@ -76,12 +76,21 @@ func (l *Lesson) typed(a wire.Action) (done bool) {
 		l.Stepper.Advance(l.player.Replay)
 	case isCommand && a.Then == wire.UntilSettled: // The embedding page takes over.
 		return false
+	case isCommand && l.hasJustRun(a.Text): // One of a step's commands is enough to play all of them.
+		l.print(wire.LineNote, tr.T("The lesson has run that for you, with the rest of the step."))
 	case isCommand && next != nil && len(next.Commands) > 0:
 		l.print(wire.LineErr, tr.T("This step's command is: %s", cmdtext.Typeable(cmdtext.Describe(next.Commands[0]))))
 	default:
 		l.print(wire.LineErr, tr.T("The lesson controls this cluster. To try commands of your own, choose Explore."))
 	}
 	return true
+}
+
+// hasJustRun reports whether console input is a command of the step whose result the page shows.
+func (l *Lesson) hasJustRun(input string) bool {
+	t := l.course.Taken
+	showsResult := t.Page > 0 && t.Page < t.LastPage() && t.Next() == nil
+	return showsResult && begins(&t.File().Steps[t.Page/2-1], input)
 }
 
 // begins reports whether console input is one of a step's commands.
