@@ -169,3 +169,21 @@ func TestPresentKeepsItsPaceAndReturnsToTheDraft(t *testing.T) {
 		t.Errorf("leaving Present leads to %s, want %s", got, draft)
 	}
 }
+
+func TestControlsLeaveRoomForACaptionOnAPhone(t *testing.T) {
+	t.Parallel()
+	script := `slider $size Members: [3] 5
+config members=$size
+say Another member takes over after its election timeout, and nothing that was acknowledged is lost.
+button Write a new image
+put /config/image v2
+button Crash a follower
+crash n2`
+	s := open(t, walkthrough.Link{Script: script, Present: true}.Fragment(), drive.Setting{Phone: true})
+	s.See("#drawer .slide-buttons", "Crash a follower")
+	s.checkSlide(t, 12)
+	share := drive.Eval[float64](s.Page, `document.querySelector('.slide-text').clientWidth / innerWidth`)
+	if share < 0.8 {
+		t.Errorf("the caption has %.0f%% of the screen's width", 100*share)
+	}
+}
