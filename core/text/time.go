@@ -33,6 +33,8 @@ func Whole[T ~int64](at T) string {
 func Span[T ~int64](span T) string {
 	d := int64(span)
 	switch {
+	case -d >= millisecond:
+		return "-" + Span(-d)
 	case d >= hour:
 		return Decimal(d/hour) + " h" + rest(d%hour/minute, " min")
 	case d >= 2*minute:
