@@ -1,12 +1,10 @@
 package engine
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
-	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/internal/present/steplesson"
@@ -16,18 +14,8 @@ import (
 // takeLesson begins a lesson, or resumes it where the user left it. With shown, it plays its own solution.
 func (e *Engine) takeLesson(asked *wire.Lesson, shown bool, chosen controls.Set) {
 	next, cfg, err := preparation(asked, shown, chosen)
-	panel := logPanel
-	switch {
-	case err != nil:
-	case next.next.File().Directed():
-		err = steplesson.CheckViews(next.next.File())
-	case next.next.File().Drill != nil:
-		panel = "logs"
-	default:
-		panel = cmp.Or(next.next.File().Panel, panel)
-		if !e.shows(panel) {
-			err = msg.Errorf("there is no view %q", clip(panel))
-		}
+	if err == nil {
+		err = CheckLessonViews(next.next.File(), e.panels)
 	}
 	if err == nil {
 		cfg.Memory = e.run.Config().Memory // It depends on the machine.
@@ -46,7 +34,7 @@ func (e *Engine) takeLesson(asked *wire.Lesson, shown bool, chosen controls.Set)
 	e.learns.begin(next, e.run)
 	e.play.Controls = slices.Clone(next.next.File().Controls)
 	e.show(logPanel)
-	e.show(panel)
+	e.show(firstPanel(next.next.File()))
 	e.lens.Lesson.Guide(-1)
 	e.play.Speed, e.play.Job = wire.Adaptive, &player.Job{Kind: player.Preparing, Opens: true,
 		Work: func() bool { return e.learns.prepare(e.run) }, Then: e.showLesson,

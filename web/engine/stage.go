@@ -41,11 +41,6 @@ func (e *Engine) show(id string) {
 	}
 }
 
-// shows reports whether there is a view or a detail table with an ID.
-func (e *Engine) shows(id string) bool {
-	return registry.Find(id) != nil || slices.ContainsFunc(e.panels, func(p view.Panel) bool { return p.ID == id })
-}
-
 // shown is the ID that makes a link show the same again.
 func (e *Engine) shown() string {
 	if e.stage.noTables {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/internal/headless/lessons"
+	"github.com/etcdscope/etcdscope/web/engine"
+	"github.com/etcdscope/etcdscope/web/panels"
 )
 
 // lessonCheck takes lessons as a person would, and prints what the run said of their options, and what is wrong.
@@ -21,6 +23,9 @@ func lessonCheck(args []string, s Streams) int {
 		if err := withinMaxBudget(func() error { r = l.Check(); return nil }); err != nil {
 			fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", path, err)
 			return bad
+		}
+		if err := engine.CheckLessonViews(l.File, panels.Views()); err != nil {
+			l.Faults = append(l.Faults, fmt.Sprintf("%s:1:1: %v", path, err))
 		}
 		list, results = append(list, l), append(results, r)
 		if l.Golf != nil {

@@ -4,6 +4,8 @@ import (
 	"image/png"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -52,5 +54,23 @@ func TestRender(t *testing.T) {
 	}
 	if size, err := png.DecodeConfig(strings.NewReader(string(data))); err != nil || size.Width != 800 {
 		t.Errorf("the PNG is %d pixels wide: %v", size.Width, err)
+	}
+}
+
+func TestTheRenderExampleForContributorsWorks(t *testing.T) {
+	t.Chdir("../../..")
+	manual, err := os.ReadFile("CONTRIBUTING.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	example := regexp.MustCompile(`(?m)^echo '(.+)' \| go run ./cmd/etcdscope (render [^#\n]+)`).FindSubmatch(manual)
+	if example == nil {
+		t.Fatal("CONTRIBUTING.md has no example of render")
+	}
+
+	args := strings.Fields(string(example[2]))
+	args[slices.Index(args, "-o")+1] = filepath.Join(t.TempDir(), "view.png")
+	if code, _, errs := terminal(string(example[1]), args...); code != ok {
+		t.Errorf("%s: exit %d, %s", example[0], code, errs)
 	}
 }

@@ -30,6 +30,23 @@ func TestLessons(t *testing.T) {
 	}
 }
 
+// Old links and stored progress lead to the lesson that has their ID or replaces it, so there must be only one.
+func TestNoIDIsUsedTwice(t *testing.T) {
+	list, err := All(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	owners := map[string]string{}
+	for _, l := range list {
+		for _, id := range append([]string{l.ID}, l.Replaces...) {
+			if owner, taken := owners[id]; taken {
+				t.Errorf("the ID %s leads to both %s and %s; see the lessons' replaces lines", id, owner, l.ID)
+			}
+			owners[id] = l.ID
+		}
+	}
+}
+
 // TestFaults breaks a good lesson in one place after the other: each is named where it stands.
 func TestFaults(t *testing.T) {
 	const logic, prose = "S4.txt", "en/S4.txt"

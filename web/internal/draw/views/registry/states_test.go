@@ -50,6 +50,9 @@ func readStates(t *testing.T) (list []state) {
 		head, body, _ := strings.Cut(part, " --\n")
 		var s state
 		s.view, s.name, _ = strings.Cut(head, " ")
+		if registry.Find(s.view) == nil {
+			t.Fatalf("testdata/states.txt: the page has no view %q; diagrams are tested in diagrams_test.go", s.view)
+		}
 		for line := range strings.Lines(body) {
 			if text, is := strings.CutPrefix(strings.TrimSpace(line), "say "); is {
 				s.says = append(s.says, text)
