@@ -108,6 +108,9 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 			value, args = args[0], args[1:]
 		}
 		switch {
+		case c.fresh && (flag == "-d" || flag == "--detach"):
+			m.refuse(title+" "+flag, "A container can only run one command, such as etcdctl, and then exit.")
+			return false
 		case slices.Contains(strings.Fields(remote), flag):
 			m.refuse(title+" "+flag, "Leave the flag out.")
 			return false

@@ -16,6 +16,10 @@ func (s *Session) startGateway(r *Result) {
 		r.guess(msg.New("An earlier gateway had the same port, so it was stopped first"))
 	}
 	s.gateways[port] = r
+	if r.Step.Syntax.First().Background { // The page may stop it with kill, so it needs a job.
+		s.runInShell(r, "while true; do sleep 24h; done &")
+		return
+	}
 	r.jobless = true
 	s.detach(r)
 }
