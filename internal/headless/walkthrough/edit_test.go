@@ -40,6 +40,24 @@ func TestEdits(t *testing.T) {
 		{"config members=3", Edit{Verb: MakeSlider},
 			"controls rerun;config members=$members;slider $members Members: [3] 5 7"},
 		{"slider $n N: 1 [2];step Wait $n;run ${n}s", Edit{Verb: ChangeSlider}, "step Wait 2;run 2s"},
+		{"slider $a A: 1 2;step B;choice $b B: [3] 4;run ${a}s;run ${b}s", Edit{Verb: ChangeSlider, Index: 1},
+			"slider $a A: 1 2;step B;run ${a}s;run 3s"},
+		{"lease grant 60", Edit{Verb: MakeSlider}, "controls rerun;slider $ttl TTL: 12 30 [60] 120 300;lease grant $ttl"},
+		{"compact 3", Edit{Verb: MakeSlider}, "controls rerun;slider $compact Compact: 1 2 [3] 4;compact $compact"},
+		{"compact 4", Edit{Verb: MakeSlider}, "controls rerun;slider $compact Compact: 2 [4] 8 20;compact $compact"},
+		{"run 0s", Edit{Verb: MakeSlider}, "controls rerun;slider $wait Wait (s): [0] 1 2 5 10;run ${wait}s"},
+		{"run 0.1s", Edit{Verb: MakeSlider}, "controls rerun;slider $wait Wait (s): [0.1] 1;run ${wait}s"},
+		{"slider $wait W: 1 2;run ${wait}s;run 5s", Edit{Verb: MakeSlider},
+			"controls rerun;slider $wait W: 1 2;slider $wait2 Wait (s): 1 2 [5] 10 25;run ${wait}s;run ${wait2}s"},
+		{"step A;run 1s;heal;run 2s;run 3s;say Hi", Edit{Verb: EndWith, Step: 1, Text: "run 9s"},
+			"step A;run 1s;heal;run 9s;say Hi"},
+		{"step A;ask Q?;step B;reveal answer;step C;step D;ask R?;reveal answer", Edit{Verb: RevealAfter, Step: 1, Index: 3},
+			"step A;ask Q?;step B;step C;reveal answer;step D;ask R?;reveal answer"},
+		{"step A;note Old", Edit{Verb: "note", Step: 1, Text: "One;Two"}, "step A;note One;note Two"},
+		{"step A;heal", Edit{Verb: Type, Step: 1, Text: "slider $n N: 1 2;point n1"},
+			"slider $n N: 1 2;step A;heal;point n1"},
+		{"config members=5;heal", Edit{Verb: MoveStatement, Index: 1}, "config members=5;heal"},
+		{"heal;step A", Edit{Verb: DeleteStep}, "heal;step A"},
 	} {
 		c.edit.Text = strings.ReplaceAll(c.edit.Text, ";", "\n")
 		got, _, err := Apply(strings.ReplaceAll(c.before, ";", "\n"), c.edit)
@@ -52,7 +70,8 @@ func TestEdits(t *testing.T) {
 func TestARefusedEditChangesNothing(t *testing.T) {
 	full := "slider $n N: 1 2\n" + strings.Repeat("step A\nrun 5s\n", 19)
 	for _, e := range []Edit{{Verb: AddStep, Text: "B"}, {Verb: MakeSlider, Step: 1}, {Verb: Retype, Step: 1, Index: 1},
-		{Verb: "say", Step: 20}, {Verb: ChangeSlider, Text: "slider $n N: 1"}, {Verb: Type, Text: "cat <<EOF"},
+		{Verb: "say", Step: 20}, {Verb: "option"}, {Verb: MakeSlider, Step: 1, Index: 1}, {Verb: ChangeSlider, Index: 1},
+		{Verb: ChangeSlider, Text: "slider $n N: 1"}, {Verb: Type, Text: "cat <<EOF"},
 		{Verb: "say", Text: strings.Repeat("x", 1<<20)}} {
 		if got, _, err := Apply(full, e); err == nil || got != full {
 			t.Errorf("%s was made: %v", e.Verb, err)
