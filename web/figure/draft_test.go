@@ -273,7 +273,9 @@ func TestCompletion(t *testing.T) {
 	for line, want := range map[string]string{"ste": "step", "crash ": "crash n1,crash n2,crash n3",
 		"get im":  "get image",
 		"view ke": "view keys", "say Now {n2.rol": "say Now {n2.role", "run ${si": "run ${size",
-		"config membe": "config members=", "say we cra": "", "# cra": ""} {
+		"config membe": "config members=", "say we cra": "", "# cra": "",
+		"controls scr": "controls scrub", "expect revi": "expect revision", "run 10": "run 100ms,run 10s",
+		"run until qui": "run until quiet", "run until revi": "run until revision"} {
 		var got []string
 		for _, c := range objects(a.call(previewed, "complete", "line", line)) {
 			got = append(got, c["before"].(string)+c["word"].(string))

@@ -88,3 +88,21 @@ func TestPreviewsShowWhatTheEngineWill(t *testing.T) {
 		}
 	}
 }
+
+func TestGotoReachesAStepInEitherDirection(t *testing.T) {
+	p := open(t, "cluster", "", twoSteps)
+	seen := []string{said(p.html)}
+	for _, id := range []string{"0", "1"} {
+		p.send("type", "press", "text", id)
+		seen = append(seen, said(p.html))
+	}
+	for _, c := range []struct {
+		n    string
+		want int
+	}{{"1", 1}, {"-3", 0}, {"2", 2}, {"2", 2}, {"0", 0}} {
+		p.send("type", "goto", "n", c.n)
+		if said(p.html) != seen[c.want] {
+			t.Errorf("after going to %s: %s\nwant %s", c.n, said(p.html), seen[c.want])
+		}
+	}
+}

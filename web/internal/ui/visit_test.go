@@ -232,3 +232,29 @@ func TestAWalkthroughWithAQuestion(t *testing.T) {
 	}
 	v.presses(wire.LessonSkip, 0)
 }
+
+func TestAWalkthroughWithASliderAndAButton(t *testing.T) {
+	v := visit(t)
+	link := walkthrough.Link{Script: "slider $size Members: [3] 5\nconfig members=$size\nstep Crash\nask Lost?\n" +
+		"option Yes\nanswer No\ncrash n1\nbutton Write\nput image v2"}
+	v.does("opens it", wire.Action{Kind: wire.Open, Text: link.Fragment()})
+	v.presses(wire.LessonNext, 0)
+
+	following := *v.frame.Walkthrough
+	following.Following = true
+	v.reads("a student's drawer", v.lessons.WalkthroughCard(v.frame.Card, &following, "editor/"))
+	v.presses(wire.LessonNext, 0)
+}
+
+func TestPresentingFreePlay(t *testing.T) {
+	v := visit(t)
+	v.does("presents the Raft view", wire.Action{Kind: wire.Pause}, wire.Action{Kind: wire.Panel, Text: "raft"},
+		wire.Action{Kind: wire.Present, On: true})
+	v.types("pause c1\nsplit n1 | n2,n3\nrun 3s")
+}
+
+func TestARunOnEmptyMachines(t *testing.T) {
+	v := visit(t)
+	v.types("config hosts=empty")
+	v.types("etcd --name one\nrun 3s")
+}

@@ -102,6 +102,22 @@ func TestUndefinedNamesAreMistakes(t *testing.T) {
 	}
 }
 
+func TestMisplacedDirectionsAreMistakes(t *testing.T) {
+	const question = "step Go\nask Why?\nanswer So\n"
+	for text, want := range map[string]string{
+		"button Go\nask Why?\noption No\nanswer So":                   "Line 2: Only a step can ask",
+		question + "option No\nask How?":                              "Line 5: A step can ask only one",
+		question + strings.Repeat("option No\n", 6):                   "Line 9: A question can have at most 6",
+		question + "option 1\noption 2\noption 3\noption 4\noption 5": "",
+		"step Go\nview curve":                                         "Line 2: Only the first view can be a curve",
+	} {
+		_, err := started(text)
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %v, want %q", text, err, want)
+		}
+	}
+}
+
 // started returns a script whose setup has run.
 func started(text string) (*Script, error) {
 	p, err := Parse(text)
