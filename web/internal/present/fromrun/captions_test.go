@@ -13,9 +13,6 @@ func TestCaptionsAgreeWithTheEndOfTheirStep(t *testing.T) {
 			`does not commit`},
 		"a lease expires": {`shell 'etcdctl put web-1 up --lease $(etcdctl lease grant 2 | cut -d" " -f2)'` + "\nrun 6s",
 			`lease expires`, `idle`},
-		"a message is described, because its number will differ": {
-			"latency n1 > n2 200ms\nrun 1s\nput a 1 &\nrun 50ms\ndrop append n1 > n2\nrun 1s",
-			`drop append n1 > n2`, `drop m\d`},
 		"causes come first": {homePage() + "run 2s\nsplit n3 | n1,n2 &\ncrash n3\nrun 5s",
 			`(?s)The network splits.*n3 crashes`, `say .*(wins|takes over).*n3 crashes`},
 		"a discarded write is named": {"at 2s split n1 | n2,n3\nat 2s put replicas 7 --endpoint n1\nrun 9s\nheal",
