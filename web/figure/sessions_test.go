@@ -156,3 +156,14 @@ func TestTheSimulatorsMethodsWork(t *testing.T) {
 	}
 	wantIn(t, p.send("type", "trace")["value"].(string), `"format":"etcdscope journal"`)
 }
+
+func TestAFigureReportsTheReadersPlace(t *testing.T) {
+	p := open(t, "keys", "", "slider $n Value: 1 [2] 3\nstep Write\nput a $n\nstep Read\nget a")
+	if got := p.send("type", "press", "text", "0")["place"]; got != "&step=1" {
+		t.Errorf("after a step, the place is %q", got)
+	}
+	p.send("type", "choose", "text", "n", "n", "2")
+	if got := p.send("type", "press", "text", "0")["place"]; got != "&step=1&choices=2" {
+		t.Errorf("after a choice, the place is %q", got)
+	}
+}

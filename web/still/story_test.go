@@ -188,3 +188,10 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 		})
 	}
 }
+
+func TestAChapterOutlastsTheJournal(t *testing.T) {
+	all := chapters(t, "", "load 200/s --client c2 --endpoint n2\nrun 1s\ncrash n1\nrun 15s")
+	if last := all[len(all)-1]; !strings.Contains(last, "wins, and leads term 3") {
+		t.Errorf("the election is missing from:\nYou %s", last)
+	}
+}

@@ -153,3 +153,12 @@ func TestLessonsQualifyAFixedBump(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryRehearsalDescribesItsSituation(t *testing.T) {
+	for _, r := range Recipes {
+		rehearsal := r.Rehearsal()
+		if rehearsal != nil && rehearsal.Situation == "" {
+			t.Errorf("the rehearsal of %s does not say what state its cluster is in", r.ID)
+		}
+	}
+}

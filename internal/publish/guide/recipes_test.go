@@ -1,6 +1,7 @@
 package guide
 
 import (
+	"fmt"
 	"html"
 	"path"
 	"strings"
@@ -33,7 +34,9 @@ func TestEachRecipeHasAPage(t *testing.T) {
 			if r.Undo != nil {
 				expect(page, `id="undo"`)
 			}
-			for _, step := range r.Steps {
+			for i, step := range r.Steps {
+				expect(page, fmt.Sprintf(`id="step-%d"`, i+1))
+				expect(page, fmt.Sprintf(l.Step, i+1))
 				expect(page, list.edition.translate(step.Host))
 				expect(page, output.Of(step.Block))
 			}

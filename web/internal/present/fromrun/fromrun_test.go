@@ -63,6 +63,9 @@ func TestARunReadsAsIfWritten(t *testing.T) {
 		"mistyped":    {"at 1s etcdctl put\nrun 2s", `# Left out.*put`, `step [^N]`},
 		"kubectl": {"controlplane start\nkubectl create deployment web --image=nginx\nrun 3.21234s",
 			`\nkubectl create deployment web --image=nginx\n`, `\nat |shell`},
+		"clients": {"config clients=2\netcdctl put a 1\nrun 1s\netcdctl put b 2 --client c2\nrun 1s",
+			`(?s)put a 1\n.*put b 2.* c2`, `c1`},
+		"a pipeline": {"etcdctl get a | wc -l\nrun 1s", `\netcdctl get a \| wc -l\n`, `shell`},
 		"message": {"put a 1\nrun until n1.sending append == 2 within 1s\ndrop append n1 > n2\nrun 1s",
 			`drop append n1 > n2`, `#`},
 	} {

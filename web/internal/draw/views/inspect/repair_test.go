@@ -23,6 +23,7 @@ func TestTheRepairCommandDoesWhatRepairAllDoes(t *testing.T) {
 		"split n1 | n2,n3", "cut c1 > n2", "latency all 1s", "latency n1 > n2 1s", "latency c1 - n1 1s",
 		"member add n4", "member add n4 --learner", "member remove n3", "crash n3\nmember remove n3",
 		"crash n2\nwipe n2", "crash n2\nwipe n2\n" + replaced, "crash n2\n" + replaced,
+		"crash n1\nrun 6s\nmember remove n1\nrun 6s\nmember add n4\nrun 1s\ncrash n2",
 		"apiserver add\nrun 2s\ncrash a1", "apiserver add\nrun 2s\npause a1",
 		"apiserver add\nrun 2s\ncontroller add scheduler\ncontroller cut",
 	} {
