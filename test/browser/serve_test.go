@@ -3,6 +3,7 @@ package browser
 import (
 	"bufio"
 	"encoding/csv"
+	"encoding/json"
 	"io"
 	"log"
 	"net/http"
@@ -21,6 +22,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/etcdscope/etcdscope/internal/publish/bundle"
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -285,6 +287,12 @@ func TestClassResultsHoldNoFormula(t *testing.T) {
 	t.Cleanup(sources.Close)
 	p := chromium.Open(t, sources.URL+"/class/results.js", drive.Setting{})
 	p.Expect("favicon")
+	constants, err := json.Marshal(frontend.ClassConstants())
+	if err != nil {
+		t.Fatal(err)
+	}
+	drive.Eval[any](p, "window.CLASS_CONSTANTS = "+string(constants))
+
 	text := drive.Eval[string](p, `import(location.href).then(({ resultsCSV }) => resultsCSV(
 		[{ question: { text: '=A1', options: ['+1', 'a "b", c'], right: 1 }, counts: [2, 0] }],
 		[...['-2', '@SUM(A1)', ' =A1', '\t=A1', 'x;=A1', 'x\n=A1', '＝A1', 'Đức'].map(name => ({ name, link: '=A1' })),
