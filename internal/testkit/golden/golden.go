@@ -120,7 +120,7 @@ func onlyIn(sign, text, other string) (report string) {
 func Digest(text string) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(text))) }
 
 // Layout is Digest for a text with coordinates. It is not compared on processors that round them differently.
-func Layout(text string) string { return "layout:" + Digest(text) }
+func Layout(text string) string { return "layout:" + Digest(unpackLinks(text)) }
 
 var (
 	drawing = regexp.MustCompile(`(?s)<svg.*?</svg>`)
