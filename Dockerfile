@@ -1,5 +1,4 @@
-# Go 1.27 works too: docker build --build-arg GO_VERSION=1.27 .
-ARG GO_VERSION=1.26
+ARG GO_VERSION=1.27
 FROM --platform=$BUILDPLATFORM golang:$GO_VERSION AS build
 WORKDIR /src
 COPY go.mod go.sum ./

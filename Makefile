@@ -263,7 +263,7 @@ WALKS ?= 6
 walks: chromium ## take random walks over the site, with Back, Forward, reloads and new tabs (WALKS=6 SEED=1)
 	$(BROWSER_TEST) -run TestRandomWalks . -walks $(WALKS) -walk-steps 45
 
-AXE = axe-core@4.14.1
+AXE = axe-core@4.14.2
 
 .PHONY: axe
 axe: chromium ## check the accessibility of the page and the guide with axe-core (ONLY=Guide selects some)
@@ -374,14 +374,10 @@ clean: ## remove build/ and dist/
 
 # Tools that other targets need.
 
-# Building and serving the site need no Node. ESLint sets the minimum for the rest, and Wrangler has its own.
+# Building and serving the site need no Node.
 .PHONY: node
 node:
-	@.ci/need-node.sh 20.19
-
-.PHONY: node-for-wrangler
-node-for-wrangler:
-	@.ci/need-node.sh 22
+	@.ci/need-node.sh 26
 
 .PHONY: chromium
 chromium:

@@ -54,17 +54,17 @@ edge-dist: dist
 
 .PHONY: deploy
 deploy: SITE_URL ?= $(shell sed -n 's/.*"HOME_URL": "\([^"]*\)".*/\1/p' wasm/edge/wrangler.jsonc)
-deploy: node-for-wrangler edge edge-dist ## publish the site and worker to Cloudflare (needs Node 22; docs/hosting.md)
+deploy: node edge edge-dist ## publish the site and worker to Cloudflare (docs/hosting.md)
 	$(WRANGLER) d1 migrations apply etcdscope --remote
 	$(WRANGLER) deploy
 
 .PHONY: edge-dev
-edge-dev: node-for-wrangler edge edge-dist ## run the worker locally at http://127.0.0.1:8790 (needs Node 22)
+edge-dev: node edge edge-dist ## run the worker locally at http://127.0.0.1:8790
 	$(WRANGLER) d1 migrations apply etcdscope --local
 	$(WRANGLER) dev --local --ip 127.0.0.1 --port 8790
 
 .PHONY: edge-backup
-edge-backup: node-for-wrangler ## export the worker's shared runs to build/runs.sql, in a form that D1 can import
+edge-backup: node ## export the worker's shared runs to build/runs.sql, in a form that D1 can import
 	@mkdir -p build
 	$(WRANGLER) d1 export etcdscope --remote --output ../../build/export.sql
 	node wasm/edge/split-backup.js <build/export.sql >build/runs.sql

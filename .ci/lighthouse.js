@@ -6,7 +6,7 @@ const http = require('node:http');
 const path = require('node:path');
 const { execFile } = require('node:child_process');
 
-const lighthouse = 'lighthouse@12.8.2';
+const lighthouse = 'lighthouse@13.9.1';
 const least = 95;
 const [dir, ...chosen] = process.argv.slice(2);
 const pages = chosen.length ? chosen : ['index.html', 'embed.html', 'gallery.html', 'guide/index.html',

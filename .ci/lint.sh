@@ -9,7 +9,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD
-golangci=github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+golangci=github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 actionlint=github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

@@ -72,7 +72,7 @@ full-etcd: judges lockstep oracle oracle-auth robustness ## the comparisons with
 full-runbook: ## every command that we give to operators, and generated startups, on real servers
 	$(SUBMAKE) runbook ALL=1
 	GOBIN=$(CURDIR)/build/runbook/cfssl CGO_ENABLED=0 $(GO) install \
-		github.com/cloudflare/cfssl/cmd/cfssl@v1.6.5 github.com/cloudflare/cfssl/cmd/cfssljson@v1.6.5
+		github.com/cloudflare/cfssl/cmd/cfssl@v1.7.2 github.com/cloudflare/cfssl/cmd/cfssljson@v1.7.2
 	$(COUNT_RETRIES) $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 8 -run TestReal ./test/hosts
 
 full-faults: faults programs ## what real clients and programs see during faults

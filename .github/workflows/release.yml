@@ -68,10 +68,10 @@ jobs:
       contents: read
       id-token: write # for trusted publishing, which also adds a provenance statement
     steps:
-      # Trusted publishing needs npm 11.5.1 or newer, which comes with Node 24.
+      # Trusted publishing needs npm 11.5.1 or newer, which comes with Node.
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: |
           package=etcdscope-${GITHUB_REF_NAME#v}.tgz

@@ -35,7 +35,7 @@ jobs:
           name: screenshots
           path: build/_artifacts
           if-no-files-found: ignore
-  newest-go:
+  autocrlf:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -44,8 +44,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
         with:
-          go-version: '1.27'
-          cache: newest-go
+          cache: autocrlf
       - run: make test
   vulnerabilities:
     runs-on: ubuntu-24.04
@@ -56,10 +55,10 @@ jobs:
         with:
           cache: vulnerabilities
       # This is not part of make lint because it needs the online vulnerability database.
-      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.9.0 ./...
+      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./...
   pages:
     if: github.ref == 'refs/heads/main'
-    needs: [checks, newest-go]
+    needs: [checks, autocrlf]
     permissions:
       contents: read
       pages: write

@@ -214,10 +214,10 @@ func TestCommonOneLiners(t *testing.T) {
 func TestTheSourceArticlesLinesGetAnAnswer(t *testing.T) {
 	elected := ready(t)
 	for text, want := range map[string]string{
-		"etcd_server_has_leader # Should always be 1":                             "\netcd_server_has_leader 1\n",
-		"etcd_disk_backend_commit_duration_seconds # Should be <50ms":             "_seconds_bucket{",
-		"etcd_no_such_metric":                                                     "is not simulated. To list",
-		"etcd_":                                                                   "# n3\n",
+		"etcd_server_has_leader # Should always be 1":                 "\netcd_server_has_leader 1\n",
+		"etcd_disk_backend_commit_duration_seconds # Should be <50ms": "_seconds_bucket{",
+		"etcd_no_such_metric": "is not simulated. To list",
+		"etcd_":               "# n3\n",
 		"apiVersion: v1\nkind: ConfigMap\nmetadata:\nname: config-ref":            "kubectl apply -f -",
 		"# too large\n---\napiVersion: v1":                                        "kubectl apply -f -",
 		`{"apiVersion": "v1"}`:                                                    "kubectl apply -f -",

@@ -128,8 +128,7 @@ func (c *carrier) connect(t *transfer) (to *probe.Answer, ended bool) {
 	if to == nil {
 		return nil, false
 	}
-	colon := strings.LastIndexByte(t.address, ':')
-	host, port := t.address[:colon], t.address[colon+1:]
+	host, port, _ := strings.CutLast(t.address, ":")
 	if instead := beyondMembers(host, port); instead != "" && to.Member == 0 {
 		c.refuse(t.refusal(instead))
 		return nil, true

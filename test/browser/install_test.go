@@ -151,7 +151,7 @@ func installWithNPM(t *testing.T, root, built string) {
 		must(t, os.WriteFile(filepath.Join(project, name), []byte(text), 0o644))
 	}
 	execute(t, project, nil, "npm", "install", "--no-audit", "--no-fund", "./etcdscope-"+version.Current+".tgz",
-		"typescript@5.9.3")
+		"typescript@7.1.2")
 	execute(t, project, nil, "node_modules/.bin/tsc", "--strict", "--module", "nodenext", "--target", "es2022", "main.ts")
 	execute(t, project, nil, "node_modules/.bin/etcdscope-copy", "public/etcdscope")
 	if exec.Command(project+"/node_modules/.bin/etcdscope-copy", project).Run() == nil {

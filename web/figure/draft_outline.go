@@ -215,9 +215,9 @@ func (d *draft) slidersOf(s *walkthrough.Section) (sliders []object) {
 		user := slices.IndexFunc(steps, func(other *walkthrough.Section) bool { return other.Uses(l.Name()) })
 		word, _ := walkthrough.FirstWord(l.Text)
 		_, rest := walkthrough.FirstWord(l.Value())
-		if colon := strings.LastIndex(rest, ": "); steps[max(user, 0)] == s && colon >= 0 {
-			sliders = append(sliders, object{"index": i, "word": word, "name": l.Name(), "label": rest[:colon],
-				"values": rest[colon+len(": "):]})
+		label, values, hasValues := strings.CutLast(rest, ": ")
+		if steps[max(user, 0)] == s && hasValues {
+			sliders = append(sliders, object{"index": i, "word": word, "name": l.Name(), "label": label, "values": values})
 		}
 	}
 	return sliders

@@ -1,9 +1,6 @@
 name: Set up the tools
 description: Installs Go and Node, restores the job's cache, and lets Chromium use its sandbox.
 inputs:
-  go-version:
-    description: The version of Go. The default is the one in go.mod.
-    default: ''
   cache:
     description: The name of this job's cache. Without one, the job builds everything from source.
     default: ''
@@ -13,14 +10,12 @@ runs:
     - id: go
       uses: actions/setup-go@v7
       with:
-        go-version: ${{ inputs.go-version }}
-        go-version-file: ${{ inputs.go-version == '' && 'go.mod' || '' }}
+        go-version-file: go.mod
         # Its cache has one key for all jobs, so only what the fastest job compiled would be saved.
         cache: false
-    # Wrangler and Miniflare need Node 22 or newer.
     - uses: actions/setup-node@v7
       with:
-        node-version: 24
+        node-version: 26
         package-manager-cache: false
     # The key covers the dependencies, tools and compiler flags. A cache for each commit would exceed GitHub's 10 GB.
     - if: inputs.cache != ''

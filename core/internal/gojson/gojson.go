@@ -1,6 +1,6 @@
 // Package gojson words JSON syntax errors and prints decoded values as Go does, because kubectl and the API server
-// show both to their users. It cannot ask encoding/json for those errors, because Go 1.27 rewords them. The simulated
-// Kubernetes is built with an earlier Go, and a run must print the same text whichever Go has built the simulator.
+// show both to their users. It cannot ask encoding/json for those errors, because their wording depends on the version
+// of Go. The simulated Kubernetes has that of Go 1.26, and a run must print the same text whichever Go has built it.
 package gojson
 
 import (

@@ -2,27 +2,47 @@ package gojson
 
 import (
 	"encoding/json"
-	"errors"
-	"strings"
 	"testing"
 )
 
+// The messages and offsets were recorded from encoding/json in Go 1.26.8.
 func TestErrorsAreThoseOfEncodingJSON(t *testing.T) {
-	// Go 1.27 rewords these errors. The simulated Kubernetes is built with an earlier Go, so with a later one the test
-	// can compare only which texts are refused.
-	sameWording := strings.Contains(json.Unmarshal([]byte("1.x"), new(any)).Error(), "after decimal point")
-	for _, text := range []string{``, `{`, `{a`, `{"a"`, `{"a" 1}`, `{"a":1 2}`, `{"a":1,}`, `[1 2]`, `[1,]`, `{}1`, `i`,
-		"\xb7", `'a'`, `"a`, "\"\n\"", `"\q"`, `"\u12x"`, `trux`, `nil`, `-x`, `1.x`, `1ex`, `01`,
-		` {"a": [1.5e-3, true, null, "\u00e9\n"], "b": {}} `} {
-		var want json.SyntaxError
-		wantMessage := ""
-		if err, ok := errors.AsType[*json.SyntaxError](json.Unmarshal([]byte(text), new(any))); ok {
-			want, wantMessage = *err, err.Error()
+	for _, want := range []struct {
+		text    string
+		offset  int
+		message string
+	}{
+		{``, 0, `unexpected end of JSON input`},
+		{`{`, 1, `unexpected end of JSON input`},
+		{`{a`, 2, `invalid character 'a' looking for beginning of object key string`},
+		{`{"a"`, 4, `unexpected end of JSON input`},
+		{`{"a" 1}`, 6, `invalid character '1' after object key`},
+		{`{"a":1 2}`, 8, `invalid character '2' after object key:value pair`},
+		{`{"a":1,}`, 8, `invalid character '}' looking for beginning of object key string`},
+		{`[1 2]`, 4, `invalid character '2' after array element`},
+		{`[1,]`, 4, `invalid character ']' looking for beginning of value`},
+		{`{}1`, 3, `invalid character '1' after top-level value`},
+		{`i`, 1, `invalid character 'i' looking for beginning of value`},
+		{"\xb7", 1, `invalid character '·' looking for beginning of value`},
+		{`'a'`, 1, `invalid character '\'' looking for beginning of value`},
+		{`"a`, 2, `unexpected end of JSON input`},
+		{"\"\n\"", 2, `invalid character '\n' in string literal`},
+		{`"\q"`, 3, `invalid character 'q' in string escape code`},
+		{`"\u12x"`, 6, `invalid character 'x' in \u hexadecimal character escape`},
+		{`trux`, 4, `invalid character 'x' in literal true (expecting 'e')`},
+		{`nil`, 2, `invalid character 'i' in literal null (expecting 'u')`},
+		{`-x`, 2, `invalid character 'x' in numeric literal`},
+		{`1.x`, 3, `invalid character 'x' after decimal point in numeric literal`},
+		{`1ex`, 3, `invalid character 'x' in exponent of numeric literal`},
+		{`01`, 2, `invalid character '1' after top-level value`},
+		{` {"a": [1.5e-3, true, null, "\u00e9\n"], "b": {}} `, 0, ``},
+	} {
+		message, offset := Check(want.text)
+		if message != want.message || message != "" && offset != want.offset {
+			t.Errorf("%q: got %q at %d, want %q at %d", want.text, message, offset, want.message, want.offset)
 		}
-		message, offset := Check(text)
-		if (message == "") != (wantMessage == "") ||
-			sameWording && message != "" && (message != wantMessage || int64(offset) != want.Offset) {
-			t.Errorf("%q: got %q at %d, want %q at %d", text, message, offset, wantMessage, want.Offset)
+		if json.Valid([]byte(want.text)) != (message == "") {
+			t.Errorf("%q: encoding/json disagrees about whether this is valid", want.text)
 		}
 	}
 }

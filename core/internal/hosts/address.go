@@ -27,9 +27,10 @@ func Parse(text string) Address {
 	text, _, _ = strings.Cut(text, "/")
 
 	a.Host = text
-	if colon := strings.LastIndexByte(text, ':'); colon > strings.LastIndexByte(text, ']') {
-		a.Host = text[:colon]
-		a.Port = text[colon+1:]
+	host, port, hasColon := strings.CutLast(text, ":")
+	if hasColon && !strings.Contains(port, "]") { // An IPv6 address has colons of its own.
+		a.Host = host
+		a.Port = port
 	}
 	if !isURL && !strings.Contains(a.Host, ":") { // Only a URL reserves brackets for IPv6.
 		a.Host = strings.Trim(a.Host, "[]")

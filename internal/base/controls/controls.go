@@ -50,15 +50,15 @@ func firstWord(text string) (word, rest string) {
 func Parse(line string) (v Control, ok bool) {
 	word, rest := firstWord(line)
 	name, rest := firstWord(rest)
-	colon := strings.LastIndex(rest, ": ")
+	label, values, hasValues := strings.CutLast(rest, ": ")
 	isVariable := len(name) >= 2 && name[0] == '$' && nameLength(name[1:]) == len(name)-1
-	hasLabel := colon >= 1
+	hasLabel := hasValues && label != ""
 	if word != "slider" && word != "choice" || !hasLabel || !isVariable {
 		return v, false
 	}
-	v.Slider, v.Name, v.Label = word == "slider", name[1:], strings.TrimSpace(rest[:colon])
-	words := strings.Fields(rest[colon+1:])
-	if strings.Contains(rest[colon:], ", ") {
+	v.Slider, v.Name, v.Label = word == "slider", name[1:], strings.TrimSpace(label)
+	words := strings.Fields(values)
+	if strings.Contains(values, ", ") {
 		words = strings.Split(strings.Join(words, " "), ", ")
 	}
 	for _, word := range words {

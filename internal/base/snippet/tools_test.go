@@ -8,7 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/v2/parser"
+	renderer "github.com/yuin/goldmark/v2/renderer/html"
 )
 
 func TestEachSetupIsTheOneThatItsRecipeBuilds(t *testing.T) {
@@ -28,7 +29,8 @@ func TestEachSetupIsTheOneThatItsRecipeBuilds(t *testing.T) {
 func TestCaptionsSurviveMarkdown(t *testing.T) {
 	for _, caption := range []string{"<b>a</b> &amp; *b* _c_ `d` \\*", "# a", "- a", "12. a", "> a", "---", "[a](b)"} {
 		var out strings.Builder
-		if err := goldmark.Convert([]byte(plain(caption)), &out); err != nil {
+		source := []byte(plain(caption))
+		if err := renderer.New().Render(&out, source, parser.New().Parse(source)); err != nil {
 			t.Fatal(err)
 		}
 		if want := "<p>" + html.EscapeString(caption) + "</p>\n"; out.String() != want {

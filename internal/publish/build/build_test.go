@@ -14,7 +14,7 @@ import (
 func module(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	write(t, dir, "go.mod", "module example.com/page\n\ngo 1.26\n")
+	write(t, dir, "go.mod", "module example.com/page\n\ngo 1.27\n")
 	write(t, dir, "wasm/main.go", "package main\n\nfunc main() {}\n")
 	write(t, dir, "static/index.html", "<p>")
 	write(t, dir, "core/x.go", "package core\n")

@@ -13,7 +13,7 @@ func moduleWithDependencies(t *testing.T) string {
 	root := t.TempDir()
 	for name, text := range map[string]string{
 		"go.mod": `module example.com/page
-			go 1.26
+			go 1.27
 			require example.com/lib v1.2.3
 			require golang.org/x/image v0.1.0
 			replace example.com/lib => ./lib

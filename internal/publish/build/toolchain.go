@@ -14,11 +14,11 @@ import (
 
 // Tested names one toolchain for each version of Go that the browser binary is tested with, oldest first. Other patch
 // releases of these versions count as tested too. ARCHITECTURE.md says how to add a version.
-var Tested = []string{"go1.26.8", "go1.27.5"}
+var Tested = []string{"go1.27.5"}
 
 // Toolchain is a Go toolchain that builds the module at a given root.
 type Toolchain struct {
-	Version string // such as "go1.26.8"
+	Version string // such as "go1.27.5"
 
 	root   string
 	goroot string

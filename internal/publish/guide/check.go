@@ -6,7 +6,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 const maxDescription = 160 // characters that search engines show
@@ -57,8 +57,12 @@ func (p *Page) checkForm() error {
 			if level == sectionLevel {
 				lastSection = p.plainText(n)
 			}
-		case *ast.RawHTML, *ast.HTMLBlock, *ast.Image, *ast.CodeBlock:
-			report(p.line(n), "HTML, images and indented code are not published; use backticks or a figure")
+		case *ast.RawHTML, *ast.HTMLBlock, *ast.Image:
+			report(p.line(n), "HTML and images are not published; use backticks or a figure")
+		case *ast.CodeBlock:
+			if !isFenced(n) {
+				report(p.line(n), "indented code is not published; use backticks")
+			}
 		}
 	}
 	if p.kind == chapter && lastSection != p.edition.RealCluster {
@@ -70,8 +74,9 @@ func (p *Page) checkForm() error {
 func (g *Guide) checkLinks(p *Page) error {
 	var problems []error
 	for _, link := range all[*ast.Link](p.root) {
-		if _, err := g.resolve(p, string(link.Destination)); err != nil {
-			problems = append(problems, p.problem(p.line(link), "%s: %v", link.Destination, err))
+		destination := p.destination(link)
+		if _, err := g.resolve(p, destination); err != nil {
+			problems = append(problems, p.problem(p.line(link), "%s: %v", destination, err))
 		}
 	}
 	for _, id := range p.Lessons {

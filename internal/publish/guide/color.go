@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // colorScheme makes a link such as [the leader](color:leader) give its text the color that figures use for it.
@@ -24,15 +24,15 @@ func checkColor(name string) error {
 // colorNames replaces the links to colors with emphasis.
 func (d *document) colorNames() {
 	for _, link := range all[*ast.Link](d.root) {
-		name, is := strings.CutPrefix(string(link.Destination), colorScheme)
+		name, is := strings.CutPrefix(d.destination(link), colorScheme)
 		if !is {
 			continue
 		}
-		colored := ast.NewEmphasis(1)
-		colored.SetAttributeString("class", []byte("g-color g-"+name))
+		colored := ast.NewEmphasis()
+		setAttribute(colored, "class", "g-color g-"+name)
 		for link.HasChildren() {
-			colored.AppendChild(colored, link.FirstChild())
+			colored.AppendChild(link.FirstChild())
 		}
-		link.Parent().ReplaceChild(link.Parent(), link, colored)
+		link.Parent().ReplaceChild(link, colored)
 	}
 }

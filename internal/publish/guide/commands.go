@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/figure"
@@ -27,8 +27,8 @@ func (p *Page) checkFence(f fence) error {
 
 // checkBlockNames checks that the blocks that a page takes from the runbook exist.
 func (p *Page) checkBlockNames() error {
-	for _, n := range all[*ast.FencedCodeBlock](p.root) {
-		if f := p.fence(n); strings.HasPrefix(f.options, blocksOption) && f.block == nil {
+	for _, f := range p.fences() {
+		if strings.HasPrefix(f.options, blocksOption) && f.block == nil {
 			return p.problem(f.line, "%s must name blocks of internal/ops/runbook, and have no text of its own", f.options)
 		}
 	}

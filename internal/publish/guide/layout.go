@@ -6,7 +6,7 @@ import (
 	"html/template"
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/etcdscope/etcdscope/internal/publish/layout"
 )
@@ -88,7 +88,7 @@ func (g *Guide) placeInManual(page *layout.Page, f *frame) {
 	f.linkNeighbors(g.Manual)
 	for _, h := range all[*ast.Heading](p.root) {
 		if h.Level == 2 {
-			f.Sections = append(f.Sections, link{Href: "#" + headingID(h), Text: p.plainText(h)})
+			f.Sections = append(f.Sections, link{Href: "#" + p.headingID(h), Text: p.plainText(h)})
 		}
 	}
 }

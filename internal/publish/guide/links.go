@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // repository is where readers find the module's other files, such as the source code.
@@ -80,8 +80,9 @@ func (g *Guide) lessonAddress(id string) string {
 // anchors returns the IDs of a page's headings, figures and links to recipes.
 func (p *Page) anchors() (ids []string) {
 	generated, _ := p.generatedText() // Building the page reports the error.
-	for _, h := range all[*ast.Heading](parse(string(p.text) + generated).root) {
-		ids = append(ids, headingID(h))
+	whole := parse(string(p.text) + generated)
+	for _, h := range all[*ast.Heading](whole.root) {
+		ids = append(ids, whole.headingID(h))
 	}
 	for _, s := range p.figures {
 		ids = append(ids, s.anchor())

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/etcdscope/etcdscope/web/figure"
 )
@@ -40,7 +40,7 @@ func (g *Guide) loadManual(e *edition) error {
 		if len(links) != 1 {
 			return contents.problem(contents.line(item), "each item links to one page of the manual")
 		}
-		p, err := g.readManualPage(e, path.Join(ManualDir, string(links[0].Destination)))
+		p, err := g.readManualPage(e, path.Join(ManualDir, contents.destination(links[0])))
 		if err != nil {
 			return err
 		}
@@ -118,7 +118,7 @@ func (p *Page) readExample(f fence) {
 // images returns the paths of a page's images, which are the same in the module and on the site.
 func (p *Page) images() (paths []string) {
 	for _, image := range all[*ast.Image](p.root) {
-		paths = append(paths, path.Join(path.Dir(p.Source), string(image.Destination)))
+		paths = append(paths, path.Join(path.Dir(p.Source), image.Destination.Value(p.text)))
 	}
 	return paths
 }

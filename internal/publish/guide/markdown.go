@@ -7,12 +7,10 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
@@ -24,17 +22,12 @@ type document struct {
 	root ast.Node
 }
 
-func newMarkdown(options ...goldmark.Option) goldmark.Markdown {
-	return goldmark.New(append(options, goldmark.WithParserOptions(parser.WithHeadingAttribute()),
-		goldmark.WithExtensions(extension.Table))...)
-}
-
 func parse(markdown string) *document {
 	d := &document{text: []byte(markdown)}
-	d.root = newMarkdown().Parser().Parse(text.NewReader(d.text))
+	d.root = parser.New(parser.WithAttribute(), parser.WithExtensions(extension.TableParser)).Parse(d.text)
 	uses := map[string]int{}
 	for _, h := range all[*ast.Heading](d.root) {
-		if headingID(h) != "" {
+		if d.headingID(h) != "" {
 			continue
 		}
 		id := slug(d.plainText(h))
@@ -42,15 +35,20 @@ func parse(markdown string) *document {
 		if uses[id] > 1 {
 			id += "-" + strconv.Itoa(uses[id]-1)
 		}
-		h.SetAttributeString("id", []byte(id))
+		setAttribute(h, "id", id)
 	}
 	return d
 }
 
-func headingID(h *ast.Heading) string {
-	value, _ := h.AttributeString("id")
-	id, _ := value.([]byte)
-	return string(id)
+func (d *document) headingID(h *ast.Heading) string {
+	id, _ := h.Attribute("id")
+	return id.Value(d.text)
+}
+
+func (d *document) destination(link *ast.Link) string { return link.Destination.Value(d.text) }
+
+func setAttribute(n ast.Node, name, value string) {
+	n.SetAttribute(name, text.NewMultiLineValue(value, text.IdentityDecoder))
 }
 
 // slug returns the anchor that GitHub gives a heading, but without diacritics.
@@ -83,21 +81,20 @@ func all[T ast.Node](root ast.Node) (nodes []T) {
 func (d *document) plainText(root ast.Node) string {
 	var out []byte
 	for _, n := range all[ast.Node](root) {
-		if n.Type() == ast.TypeBlock {
+		if _, isBlock := n.(ast.BlockNode); isBlock {
 			out = append(out, ' ')
 		}
 		switch n := n.(type) {
 		case *ast.Text:
-			value := n.Segment.Value(d.text)
-			if !n.IsRaw() {
-				value = util.ResolveEntityNames(util.UnescapePunctuations(value))
-			}
-			out = append(out, value...)
+			out = append(out, n.Value.Value(d.text)...)
 			if n.SoftLineBreak() {
 				out = append(out, ' ')
 			}
-		case *ast.FencedCodeBlock:
-			if f := d.fence(n); f.language != figureFence {
+		case *ast.CodeSpan:
+			out = append(out, n.Value.Value(d.text)...)
+		case *ast.CodeBlock:
+			f := d.fence(n)
+			if f.language != figureFence {
 				out = append(out, f.body...)
 			}
 		}
@@ -128,11 +125,12 @@ type fence struct {
 // blocksOption comes before the names of blocks in the runbook, with commas between them.
 const blocksOption = "blocks="
 
-func (d *document) fence(n *ast.FencedCodeBlock) fence {
-	f := fence{body: string(n.Lines().Value(d.text)), line: d.line(n)}
-	if n.Info != nil {
-		f.language, f.options, _ = strings.Cut(string(n.Info.Segment.Value(d.text)), " ")
-	}
+func isFenced(n *ast.CodeBlock) bool { return n.CodeBlockKind == ast.CodeBlockKindFenced }
+
+// fence treats indented code as a fence without a language.
+func (d *document) fence(n *ast.CodeBlock) fence {
+	f := fence{body: n.Value.Str(d.text), line: d.line(n)}
+	f.language, f.options, _ = strings.Cut(n.Info.Str(d.text), " ")
 	if list, named := strings.CutPrefix(f.options, blocksOption); named && f.body == "" {
 		names, known := strings.Split(list, ","), runbook.Names()
 		if !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(known, name) }) {
@@ -144,7 +142,7 @@ func (d *document) fence(n *ast.FencedCodeBlock) fence {
 }
 
 func (d *document) fences() (list []fence) {
-	for _, n := range all[*ast.FencedCodeBlock](d.root) {
+	for _, n := range all[*ast.CodeBlock](d.root) {
 		list = append(list, d.fence(n))
 	}
 	return list

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook/output"
@@ -91,7 +91,7 @@ func (p *Page) recipeAnchors(d *document) map[string]*ast.Link {
 	}
 	links := map[string]*ast.Link{}
 	for _, link := range all[*ast.Link](d.root) {
-		id := strings.TrimPrefix(string(link.Destination), "#")
+		id := strings.TrimPrefix(d.destination(link), "#")
 		if slices.ContainsFunc(runbook.Recipes, func(r *runbook.Recipe) bool { return r.ID == id }) {
 			links[id] = link
 		}

@@ -6,16 +6,18 @@ import (
 	"fmt"
 	"html"
 	"html/template"
+	"io"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	table "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/renderer"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	table "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/renderer"
+	htmlrenderer "github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // maxUnbrokenCode is the length of inline code that fits a phone's line. Browsers would break a flag at its hyphens.
@@ -28,27 +30,31 @@ const maxNarrowCell = 100
 func (g *Guide) render(p *Page, d *document, drawings map[*sketch]string) (template.HTML, error) {
 	d.colorNames()
 	for id, link := range p.recipeAnchors(d) {
-		link.SetAttributeString("id", []byte(id))
-		link.SetAttributeString("class", []byte("g-forward"))
+		setAttribute(link, "id", id)
+		setAttribute(link, "class", "g-forward")
 	}
 	for _, link := range all[*ast.Link](d.root) {
-		href, _ := g.resolve(p, string(link.Destination)) // Check reports broken links.
-		link.Destination = []byte(href)
+		href, _ := g.resolve(p, d.destination(link)) // Check reports broken links.
+		link.Destination = text.NewSingleLineValue(href, text.IdentityDecoder)
 	}
 	for _, code := range all[*ast.CodeSpan](d.root) {
 		if len(d.plainText(code)) <= maxUnbrokenCode {
-			code.SetAttributeString("class", []byte("g-unbroken"))
+			setAttribute(code, "class", "g-unbroken")
 		}
 	}
 	for _, cell := range all[*table.TableCell](d.root) {
 		if p.kind == manual && len(d.plainText(cell)) > maxNarrowCell {
-			cell.SetAttributeString("class", []byte("g-prose"))
+			setAttribute(cell, "class", "g-prose")
 		}
 	}
 	r := &blocks{page: p, document: d, drawings: drawings}
 	var out bytes.Buffer
-	markdown := newMarkdown(goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(r, 0))))
-	err := markdown.Renderer().Render(&out, d.text, d.root)
+	err := htmlrenderer.New(
+		htmlrenderer.WithExtensions(extension.TableHTMLRenderer),
+		htmlrenderer.WithNodeRenderer(ast.KindHeading, nodeRenderer(r.heading)),
+		htmlrenderer.WithNodeRenderer(ast.KindCodeBlock, nodeRenderer(r.codeBlock)),
+		htmlrenderer.WithNodeRenderer(table.KindTable, nodeRenderer(r.table)),
+	).Render(&out, d.text, d.root)
 	if r.inBox {
 		out.WriteString("</section>\n")
 	}
@@ -64,22 +70,19 @@ type blocks struct {
 	inBox    bool // the "On a real cluster" section is open
 }
 
-// RegisterFuncs implements goldmark's interface for renderers.
-func (r *blocks) RegisterFuncs(registry renderer.NodeRendererFuncRegisterer) {
-	for kind, render := range map[ast.NodeKind]func(n ast.Node, entering bool) (string, error){
-		ast.KindHeading: r.heading, ast.KindFencedCodeBlock: r.codeBlock, table.KindTable: r.table,
-	} {
-		registry.Register(kind, func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-			markup, err := render(n, entering)
-			_, writeErr := w.WriteString(markup)
-			return ast.WalkContinue, errors.Join(err, writeErr)
-		})
+// nodeRenderer adapts a function that returns the markup before or after a node's children to goldmark's interface.
+func nodeRenderer(render func(n ast.Node, entering bool) (string, error)) htmlrenderer.NodeRenderer {
+	write := func(w io.Writer, _ []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
+		markup, err := render(n, entering)
+		_, writeErr := io.WriteString(w, markup)
+		return ast.WalkContinue, errors.Join(err, writeErr)
 	}
+	return htmlrenderer.NodeRendererFunc(write)
 }
 
 func (r *blocks) heading(n ast.Node, entering bool) (string, error) {
 	h := n.(*ast.Heading)
-	id, opening, closing := html.EscapeString(headingID(h)), "", ""
+	id, opening, closing := html.EscapeString(r.headingID(h)), "", ""
 	if len(all[*ast.Link](h)) == 0 { // Links do not nest.
 		opening, closing = `<a class="g-anchor" href="#`+id+`">`, "</a>"
 	}
@@ -108,7 +111,7 @@ func (r *blocks) codeBlock(n ast.Node, entering bool) (string, error) {
 	if !entering {
 		return "", nil
 	}
-	f := r.fence(n.(*ast.FencedCodeBlock))
+	f := r.fence(n.(*ast.CodeBlock))
 	if f.language == figureFence {
 		return r.figure(f)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/etcdscope/etcdscope/internal/publish/search"
 )
@@ -55,7 +55,7 @@ func sections(p *Page, d *document) []search.Entry {
 			break
 		}
 		if h, ok := n.(*ast.Heading); ok {
-			id := headingID(h)
+			id := d.headingID(h)
 			list = append(list, search.Entry{URL: address + "#" + id, Kind: kind, Page: p.Title, Heading: d.plainText(h),
 				Message: messages[id]})
 		} else if text := d.plainText(n); text != "" {

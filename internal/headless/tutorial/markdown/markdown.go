@@ -5,12 +5,11 @@ package markdown
 import (
 	"bytes"
 	"regexp"
-	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/plan"
 )
@@ -40,36 +39,33 @@ func Read(source string) plan.Page {
 
 // read reads a text that comes after so many lines of the file.
 func (r *reader) read(source []byte, skipped int) {
-	root := goldmark.DefaultParser().Parse(text.NewReader(source))
+	root := parser.New().Parse(source)
 	line, counted := skipped+1, 0
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // It never returns an error.
-		if !entering || n.Type() != ast.TypeBlock {
+		if !entering {
 			return ast.WalkContinue, nil
 		}
-		if n.Lines().Len() == 0 {
-			if n.Kind() == ast.KindFencedCodeBlock { // It may show that a command prints nothing.
+		lines := linesOf(n)
+		if len(lines) == 0 {
+			if n.Kind() == ast.KindCodeBlock { // It may show that a command prints nothing.
 				r.addBlock("", "", line)
 			}
 			return ast.WalkContinue, nil
 		}
-		start := max(n.Lines().At(0).Start, counted)
+		start := max(lines[0].Start, counted)
 		line += bytes.Count(source[counted:start], []byte("\n"))
 		counted = start
 
-		body := n.Lines().Value(source)
+		body := text.NewLines(lines).Bytes(source)
 		switch n := n.(type) {
-		case *ast.FencedCodeBlock:
-			r.addBlock(string(body), string(n.Language(source)), line)
 		case *ast.CodeBlock:
-			if fence.Match(body) { // MkDocs indents the content of tabs and notes.
-				r.read(body, line-1)
+			if n.CodeBlockKind == ast.CodeBlockKindIndented && fence.Match(body) {
+				r.read(body, line-1) // MkDocs indents the content of tabs and notes.
 			} else {
-				r.addBlock(string(body), "", line)
+				language, _ := n.Language(source)
+				r.addBlock(string(body), language, line)
 			}
 		case *ast.HTMLBlock:
-			if n.HasClosure() {
-				body = slices.Concat(body, n.ClosureLine.Value(source))
-			}
 			r.readHTML(string(body), line)
 		default:
 			r.intro.Write(body)
@@ -77,6 +73,19 @@ func (r *reader) read(source []byte, skipped int) {
 		}
 		return ast.WalkContinue, nil
 	})
+}
+
+// linesOf returns the lines of a block's own text. A list has none, for example, and neither has an inline node.
+func linesOf(n ast.Node) []text.Segment {
+	switch n := n.(type) {
+	case *ast.CodeBlock:
+		return n.Value.Segments()
+	case *ast.HTMLBlock:
+		return n.Value.Segments()
+	case ast.BlockNode:
+		return n.Source()
+	}
+	return nil
 }
 
 func (r *reader) addBlock(code, language string, line int) {

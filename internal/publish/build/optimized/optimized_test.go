@@ -63,7 +63,7 @@ func TestBuildsOnceForEachStateOfTheSources(t *testing.T) {
 	// With the real flags, the runtime is compiled once for this test and the browser binary.
 	flags := read(t, "../../../../wasm/build.txt")
 	write(t, root+"/wasm/build.txt", flags)
-	write(t, root+"/go.mod", "module example.com/page\n\ngo 1.26\n")
+	write(t, root+"/go.mod", "module example.com/page\n\ngo 1.27\n")
 	write(t, root+"/wasm/main.go", `package main; import "example.com/page/text"; func main() { println(text.Get()) }`)
 	setText := func(text string) {
 		write(t, root+"/text/text.go", fmt.Sprintf("package text; func Get() string { return %q }", text))

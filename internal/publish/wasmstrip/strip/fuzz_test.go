@@ -10,7 +10,7 @@ import (
 func FuzzModule(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte(header))
-	f.Add(module{{sectionCustom, []byte("\x09producers\x01\x08language\x01\x02Go\x06go1.26")}, {10, []byte{0}},
+	f.Add(module{{sectionCustom, []byte("\x09producers\x01\x08language\x01\x02Go\x06go1.27")}, {10, []byte{0}},
 		{11, []byte{1, 0, 0x41, 0, 0x0b, 1, 'x'}}}.encode())
 	f.Fuzz(func(t *testing.T, file []byte) {
 		if m, err := parseModule(file); err == nil {

@@ -45,7 +45,6 @@ type layout struct {
 
 // layouts lists those versions. ARCHITECTURE.md says what to review before you add one.
 var layouts = map[string]layout{
-	"go1.26": {funcData: 40},
 	"go1.27": {funcData: 43},
 }
 

@@ -63,7 +63,7 @@ func compile(t *testing.T, gcflags ...string) []byte {
 		must(t, err)
 		must(t, os.CopyFS(root+"/wasm", os.DirFS("testdata/program")))
 		must(t, os.WriteFile(root+"/wasm/build.txt", append(flags, added...), 0o644))
-		must(t, os.WriteFile(root+"/go.mod", []byte("module example.com/program\n\ngo 1.26\n"), 0o644))
+		must(t, os.WriteFile(root+"/go.mod", []byte("module example.com/program\n\ngo 1.27\n"), 0o644))
 		toolchain, err := build.GetToolchain(t.Context(), root, goVersion)
 		must(t, err)
 		must(t, toolchain.Compile(t.Context(), root))

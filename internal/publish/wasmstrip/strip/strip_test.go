@@ -85,7 +85,7 @@ func TestKeptTrees(t *testing.T) {
 
 // TestJoin: the module of another compiler is refused by Strip, and what Join makes of it does what it did before.
 func TestJoin(t *testing.T) {
-	before := withCompiler(t, compile(t), "go1.25.1")
+	before := withCompiler(t, compile(t), "go1.26.1")
 	if _, err := Strip(before); !errors.Is(err, ErrCompiler) {
 		t.Errorf("Strip: %v, want ErrCompiler", err)
 	}
@@ -167,8 +167,8 @@ func TestRefusals(t *testing.T) {
 	}{
 		{"not a module", "no header", func(b []byte) []byte { return b[1:] }},
 		{"cut off", "ends too early", func(b []byte) []byte { return b[:len(b)-9] }},
-		{"an older compiler", "the compiler was go1.25", compiler("go1.25.1")},
-		{"a later compiler", "the compiler was go1.260", compiler("go1.260")},
+		{"an older compiler", "the compiler was go1.26", compiler("go1.26.1")},
+		{"a later compiler", "the compiler was go1.270", compiler("go1.270")},
 		{"the next compiler", "the compiler was go1.28", compiler("go1.28.0")},
 		{"another magic", "no header", replace(pcHeader, "\xf2"+pcHeader[1:])},
 		{"an entry out of order", "would store", memory(func(t *tables) { t.mem.put32(t.functab.at+8*7, 7) })},
