@@ -42,10 +42,13 @@ func TestLibraries(t *testing.T) {
 		}
 		answers[0].Endpoint += "\u2028\u2029\x00\x1f\x7f\b\f\n\r\t\xff\ufffd/"
 		got, _, _ = ctl.PrintEndpoints(api.Status{}, answers, options(script.JSON, false))
-		if want := marshal(t, []any{struct {
+		want := marshal(t, []any{struct {
 			Endpoint string
 			Status   *pb.StatusResponse
-		}{answers[0].Endpoint, s}}); got != want {
+		}{answers[0].Endpoint, s}})
+		// etcdctl is released with Go 1.26, which escapes the replacement for the invalid byte. Go 1.27 does not.
+		want = strings.Replace(want, "\ufffd\ufffd", `\ufffd`+"\ufffd", 1)
+		if got != want {
 			t.Fatalf("JSON\n%swant\n%s", got, want)
 		}
 		got, _, _ = ctl.PrintEndpoints(api.Defragment{}, answers, ctl.Options{})
