@@ -2,7 +2,7 @@
 // database that has its tables if migrate is given. strict also lowers the rate limit. SITE is a directory of static
 // assets. It says "ready", answers each line of input by restoring a backup of the database, and ends when its input
 // does.
-import { Miniflare } from 'miniflare';
+import { Miniflare, convertV4MiniflareOptions } from 'miniflare';
 import { execFileSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { readFile, readdir } from 'node:fs/promises';
@@ -20,20 +20,21 @@ async function assetOptions(directory) {
   return { directory, binding, routerConfig: { has_user_worker: true, static_routing: { user_worker: routes } } };
 }
 
-const mf = new Miniflare({
+// Miniflare does not follow imports, and it takes the first module for the main one.
+const files = new Set(['edge.mjs', ...await readdir(dir)]);
+const modules = [...files].map(path => ({ path, type: path.endsWith('.wasm') ? 'CompiledWasm' : 'ESModule' }));
+
+const mf = new Miniflare(convertV4MiniflareOptions({
   host: '127.0.0.1', port: Number(port), cf: false, telemetry: { enabled: false },
   workers: [{
-    name: 'edge', rootPath: dir, modulesRoot: dir, modules: true, scriptPath: 'edge.mjs',
-    modulesRules: [
-      { type: 'ESModule', include: ['**/*.mjs', '**/*.js'] }, { type: 'CompiledWasm', include: ['**/*.wasm'] },
-    ],
+    name: 'edge', rootPath: dir, modulesRoot: dir, modules,
     compatibilityDate: '2026-04-01', bindings: { HOME_URL: `http://127.0.0.1:${port}/` },
     assets: site ? await assetOptions(site) : undefined,
     d1Databases: ['DB', 'RESTORED'],
     ratelimits: { LIMIT: { namespace_id: '1', simple: { limit: migrate === 'strict' ? 3 : 100000, period: 60 } } },
     durableObjects: { CLASSES: { className: 'Room', useSQLite: true } },
   }],
-});
+}));
 await mf.ready;
 const db = await mf.getD1Database('DB');
 for (const name of migrate ? (await readdir(migrations)).sort() : []) {
