@@ -17,11 +17,11 @@ const read = { mermaid: 0, elle: 0 };
 for (const script of scripts) {
   const diagram = exported(script, 'mermaid');
   if (diagram !== '') {
-    await mermaid.parse(diagram);
-    const { db } = await mermaid.mermaidAPI.getDiagramFromText(diagram);
+    const { svg } = await mermaid.render('run', diagram);
+    const drawn = [...svg.matchAll(/<g class="(message|note-over)[ "]/g)].length;
     const events = diagram.split('\n').filter((line) => /->>|-x|Note over/.test(line)).length;
-    if (db.getMessages().length !== events) {
-      throw new Error(`${script}: Mermaid reads ${db.getMessages().length} of ${events} events`);
+    if (drawn !== events) {
+      throw new Error(`${script}: Mermaid draws ${drawn} of ${events} events`);
     }
     read.mermaid++;
   }
