@@ -24,7 +24,7 @@ type document struct {
 
 func parse(markdown string) *document {
 	d := &document{text: []byte(markdown)}
-	d.root = parser.New(parser.WithAttribute(), parser.WithExtensions(extension.TableParser)).Parse(d.text)
+	d.root = parser.New(parser.WithAttribute(), parser.WithExtensions(extension.NewTableParser())).Parse(d.text)
 	uses := map[string]int{}
 	for _, h := range all[*ast.Heading](d.root) {
 		if d.headingID(h) != "" {

@@ -50,7 +50,7 @@ func (g *Guide) render(p *Page, d *document, drawings map[*sketch]string) (templ
 	r := &blocks{page: p, document: d, drawings: drawings}
 	var out bytes.Buffer
 	err := htmlrenderer.New(
-		htmlrenderer.WithExtensions(extension.TableHTMLRenderer),
+		htmlrenderer.WithExtensions(extension.NewTableHTMLRenderer()),
 		htmlrenderer.WithNodeRenderer(ast.KindHeading, nodeRenderer(r.heading)),
 		htmlrenderer.WithNodeRenderer(ast.KindCodeBlock, nodeRenderer(r.codeBlock)),
 		htmlrenderer.WithNodeRenderer(table.KindTable, nodeRenderer(r.table)),
