@@ -366,6 +366,7 @@ tidy: ## format the code, tidy the modules and run the source checks
 	$(GO) mod tidy
 	@for mod in $$(git ls-files 'test/*/go.mod' ':!test/kubectl'); do (cd $$(dirname $$mod) && $(GO) mod tidy); done
 	cd test/oracle && $(GO) mod tidy -modfile=etcd37.mod
+	cd test/released && $(GO) mod tidy -modfile=etcd37.mod
 	$(GO) test ./internal/... ./test/tidy
 
 .PHONY: clean

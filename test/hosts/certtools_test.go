@@ -31,6 +31,7 @@ var (
 func withoutNoise(output string) string {
 	output = strings.TrimSuffix(output, "\n") + "\n"
 	output = dates.ReplaceAllString(omitted.ReplaceAllString(output, ""), "…")
+	output = strings.TrimSuffix(output, "\n")
 	return randomBytes.ReplaceAllStringFunc(output, func(bytes string) string { return strings.Repeat("x", len(bytes)) })
 }
 

@@ -19,6 +19,10 @@ var all = flag.Bool("all", false, "run every block, and not only those for emerg
 // modules has the module file that each version of etcd is built from.
 var modules = map[string]string{"3.6": "go.mod", "3.7": "etcd37.mod"}
 
+// releasedWith is the version of Go in etcd's releases. Built with Go 1.27, etcd reports a bad config file or bad
+// cipher suites differently.
+const releasedWith = "go1.26.12"
+
 // insideVariable is set in the process that runs in the namespaces.
 const insideVariable = "RUNBOOK_INSIDE"
 
@@ -57,11 +61,14 @@ func buildPrograms() error {
 	build := func(module string, args ...string) error {
 		cmd := exec.Command("go", append([]string{"build"}, args...)...)
 		cmd.Dir, cmd.Stderr = inRepository(module), os.Stderr
+		if module == "test/released" {
+			cmd.Env = append(os.Environ(), "GOTOOLCHAIN="+releasedWith)
+		}
 		return cmd.Run()
 	}
 	for version, file := range modules {
 		for program, module := range map[string]string{"etcd": "server", "etcdctl": "etcdctl", "etcdutl": "etcdutl"} {
-			if err := build("test/oracle", "-modfile", file, "-o", filepath.Join(programs(version), program),
+			if err := build("test/released", "-modfile", file, "-o", filepath.Join(programs(version), program),
 				"go.etcd.io/etcd/"+module+"/v3"); err != nil {
 				return err
 			}
