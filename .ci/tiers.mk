@@ -54,7 +54,7 @@ nightly-stages:
 
 ##@ The stages of test-full
 
-full-unit: node swarm promql ## whole sweeps, random faults, and the browser binary from each version of Go
+full-unit: node swarm promql ## whole sweeps, random faults, and the browser binary
 	$(GO_TEST) -tags node,full -count=1 ./...
 
 full-lint: vet lint ## the linters on every module and platform, and the API against every baseline
