@@ -6,6 +6,18 @@ import (
 	"github.com/etcdscope/etcdscope/internal/testkit/retry"
 )
 
+// Delay returns a race if the outcomes are the recorded ones and only came later. A busy machine can hold up any
+// request, but it cannot speed one up.
+func (o Outcomes) Delay(recorded Outcomes) retry.Race {
+	for outcome, tally := range o {
+		want, found := recorded[outcome]
+		if !found || tally.Fastest <= want.Slowest {
+			return ""
+		}
+	}
+	return "the member competes with other processes for the CPU, so the same answer can come later"
+}
+
 // Race returns why a request's result on real etcd depends on timing. It is empty for a request to a healthy member
 // that has a leader and a quorum.
 func (f Fault) Race(r Request) retry.Race {

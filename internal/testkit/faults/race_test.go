@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 	"testing"
+	"time"
 )
 
 func TestARequestToAnUndisturbedMemberIsNoRace(t *testing.T) {
@@ -25,5 +26,24 @@ func TestARequestToAnUndisturbedMemberIsNoRace(t *testing.T) {
 		if (race != "") != c.races {
 			t.Errorf("%s during %s: got the race %q, want one: %v", c.request, c.fault, race, c.races)
 		}
+	}
+}
+
+func TestOnlyTheSameAnswerComingLaterIsADelay(t *testing.T) {
+	answer := func(outcome string, took time.Duration) Outcomes {
+		results := Results{}
+		results.Add("put", outcome, took)
+		return results["put"]
+	}
+	recorded := answer("ok", time.Second)
+
+	if answer("ok", 2*time.Second).Delay(recorded) == "" {
+		t.Error("a later answer is not a delay")
+	}
+	if answer("ok", 0).Delay(recorded) != "" {
+		t.Error("an earlier answer is a delay")
+	}
+	if answer("timed out", 2*time.Second).Delay(recorded) != "" {
+		t.Error("another answer is a delay")
 	}
 }

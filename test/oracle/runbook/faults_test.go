@@ -3,6 +3,7 @@
 package runbook
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -101,7 +102,8 @@ func (c faultCase) check(t *testing.T) {
 		for _, request := range c.round.Requests() {
 			own := faults.Results{request.Name: got[request.Name]}
 			for _, text := range own.Disjoint(want) {
-				differences = append(differences, retry.Difference{Text: text, Race: c.fault.Race(request)})
+				race := cmp.Or(c.fault.Race(request), got[request.Name].Delay(want[request.Name]))
+				differences = append(differences, retry.Difference{Text: text, Race: race})
 			}
 		}
 		return differences
