@@ -4,7 +4,10 @@
 // A file with a hash in its name never changes, and comes from a cache. Pages and lessons keep their names, so they
 // come from the network whenever it answers. That is how a reload gets a new build.
 'use strict';
-const files = CACHED_FILES, version = CACHE_VERSION;
+const filesByLanguage = CACHED_FILES, version = CACHE_VERSION;
+// The page names its language in this script's address. Another language is another worker, which adds to the cache.
+const language = new URLSearchParams(location.search).get('language') ?? 'en';
+const files = [...filesByLanguage[''], ...filesByLanguage[language] ?? []];
 const { scope } = self.registration, cacheName = `etcdscope ${version} ${scope}`;
 const hashed = /\.[0-9a-f]{10}\.\w+$/;
 
@@ -21,6 +24,9 @@ async function store(cache, file) {
 }
 
 async function install() {
+  // The page does not ask for a worker then, but the browser updates an earlier one by itself. It tries again later.
+  if (navigator.connection?.saveData) throw new Error('the visitor has asked to save data');
+
   const cache = await caches.open(cacheName);
   // A few downloads at a time leave a slow connection free for the visitor, who is likely to need the engine next.
   const queue = [...new Set([...files.filter(file => file.startsWith('app.')), ...files])];

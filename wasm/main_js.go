@@ -40,6 +40,10 @@ func serve(s *engine.Sessions) {
 			answerFigure(data)
 			return nil
 		}
+		if data.Get("experiment").Truthy() {
+			answerExperiment(data)
+			return nil
+		}
 		if !data.Get("plan").IsUndefined() {
 			answerPlanner(data)
 			return nil

@@ -2,8 +2,7 @@
 
 /**
  * A figure's states have only the first two properties. web/poster/screen.go describes the others.
- * @typedef {{pieces: number[], next: Record<string, number>, run?: string, form?: string, progress?: string,
- *   step?: string}} State
+ * @typedef {{pieces: number[], next: Record<string, number>, progress?: string, step?: string}} State
  */
 /** @typedef {{version: number, source: string, loading: string, pieces: string[], states: State[]}} Saved */
 

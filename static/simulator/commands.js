@@ -11,6 +11,7 @@ const intents = new Map([
   ['#raft', 'starting-logs'],
   ['#results', 'extra results'],
   ['#tour', 'start'],
+  ['#tutorial', 'tutorial'],
 ]);
 
 /**
@@ -30,8 +31,11 @@ function wasPresenting() {
   }
 }
 
-/** @param {import('./screen.js').Screen} screen */
-export function attachCommands(screen) {
+/**
+ * @param {import('./screen.js').Screen} screen
+ * @param {() => void} needSimulator is called for each command, in case the first screen is shown
+ */
+export function attachCommands(screen, needSimulator) {
   /** @type {Promise<import('./host.js').Host>} */
   const mounted = new Promise(resolve => {
     screen.root.addEventListener('etcdscope:ready', event => resolve(/** @type {CustomEvent} */ (event).detail));
@@ -41,6 +45,7 @@ export function attachCommands(screen) {
   /** @param {string} intent waits for the engine, unless another one is chosen in the meantime */
   async function perform(intent) {
     latest = intent;
+    needSimulator();
     screen.part('waiting').textContent = screen.translate('This will run once the simulator has loaded.');
     const [host] = await Promise.all([mounted, screen.whenReady]);
     if (intent !== latest) return;

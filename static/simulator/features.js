@@ -1,4 +1,5 @@
 // Loads the features that few visitors need when one is first used.
+import { hasClass } from '../class/pending.js';
 
 /** @typedef {import('./host.js').Host} Host */
 /** @typedef {import('./screen.js').Screen} Screen */
@@ -78,16 +79,6 @@ export function loadClass(host, screen) {
   }
   host.attends ??= import('../class/classroom.js').then(module => module.createClassroom(host, screen.part), failed);
   return host.attends;
-}
-
-function hasClass() {
-  if (location.hash.startsWith('#class=')) return true;
-  try {
-    return sessionStorage.getItem('etcdscope.class') || localStorage.getItem('etcdscope.agenda') ||
-      Object.keys(localStorage).some(key => /^etcdscope\.class\.\w+\.teacher$/.test(key));
-  } catch {
-    return false;
-  }
 }
 
 /**

@@ -1,4 +1,5 @@
 // The host is the object through which Go and the scripts of one simulator call each other.
+import { returnToFirstScreen } from '../first-screen/entry.js';
 import { fetchCatalog } from '../site/catalog.js';
 import { currentPage, fileURL, isSingleFile, pageURL, publicURL, save } from '../site/files.js';
 import { supportedLanguage } from '../site/settings.js';
@@ -131,6 +132,7 @@ export function createHost(screen, worker) {
     pageURL,
     currentPage,
     showPlace,
+    firstScreen: () => returnToFirstScreen(pageURL('')),
 
     language: screen.preferredLanguage(),
     translate: screen.translate,

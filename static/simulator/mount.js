@@ -7,10 +7,12 @@
 //   data-letters   single-key shortcuts work until the user turns them off
 //   data-notices   it dispatches what happens in the run as events
 //   data-language  its language, instead of the user's
+import { showsFirstScreen } from '../first-screen/entry.js';
+import { FirstScreen } from '../first-screen/first-screen.js';
 import { isSingleFile } from '../site/files.js';
 import { onLanguage } from '../site/settings.js';
 import { attachCommands } from './commands.js';
-import { loadEngine, Unsupported } from './engine.js';
+import { loadEngine } from './engine.js';
 import { watchForClass } from './features.js';
 import { createHost } from './host.js';
 import { fillMarkup } from './markup.js';
@@ -35,6 +37,21 @@ export function unmountRemoved() {
 }
 
 /**
+ * Resolves once a page of the site needs the simulator, which is at once unless it shows the first screen.
+ * @param {Screen} screen
+ * @returns {Promise<boolean>} whether to offer the guided tour
+ */
+async function runFirstScreen(screen) {
+  const element = screen.part('first-screen');
+  const first = element && showsFirstScreen() ? new FirstScreen(screen, element) : undefined;
+  attachCommands(screen, () => first?.leave().catch(error => screen.failToLoad(error)));
+
+  await first?.whenLeft;
+  element?.remove();
+  return Boolean(first?.offersTour);
+}
+
+/**
  * Resolves to the simulator's host once the engine has loaded. If it rejects, the root shows the reason.
  * @param {HTMLElement} root if it is empty, it gets the markup of index.html
  */
@@ -45,19 +62,19 @@ export async function mount(root) {
 
   if (!root.querySelector('.app')) await fillMarkup(root, signal);
   const screen = new Screen(root, signal);
-  if (screen.isSitePage) attachCommands(screen);
+  const offersTour = screen.isSitePage && await runFirstScreen(screen);
   root.toggleAttribute('data-opens', opensAnotherRun(screen));
   const hasPreviews = screen.isSitePage && !isSingleFile && !root.hasAttribute('data-opens');
   const previews = hasPreviews ? new Previews(screen) : undefined;
 
   const engine = await loadEngine(screen).catch(error => {
-    screen.fail(error instanceof Unsupported ? error.say : t => [error.message + '.',
-      navigator.onLine ? t('Check your connection and try again.') : t('You are offline. Reconnect, then try again.')]);
+    screen.failToLoad(error);
     throw error;
   });
   signal.throwIfAborted();
 
   const host = createHost(screen, engine.worker);
+  host.offersTour = offersTour;
   screen.handOver();
   previews?.handOver(host);
   const unmount = engine.mount(host);

@@ -1,4 +1,4 @@
-// Answers the first presses on the home page and in a lesson from saved pictures, while the engine loads.
+// Answers the first presses in a lesson from saved pictures, while the engine loads.
 // web/poster makes them. A press that they cannot answer waits, and is repeated on the live page.
 import { fetchSaved, joinPieces } from '../previews/saved.js';
 import { currentPage, pageURL } from '../site/files.js';
@@ -7,10 +7,7 @@ import { language, onLanguage, recall, remember } from '../site/settings.js';
 /** @typedef {import('../previews/saved.js').Saved} Saved */
 
 /** @type {Record<string, string>} */
-const shortcuts = { n: 'lesson on', b: 'lesson back', Escape: 'escape' };
-
-/** @param {Element} form */
-const fieldsOf = form => /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll('input, select')]);
+const shortcuts = { n: 'lesson on', b: 'lesson back' };
 
 /**
  * Reports whether the page will open something other than what it was prerendered with.
@@ -43,14 +40,12 @@ export class Previews {
   constructor(screen) {
     this.#screen = screen;
     const { root, part } = screen;
-    part('welcome').inert = false;
     part('tools').closest('[inert]')?.removeAttribute('inert');
     part('app').dataset.early = '';
 
     const options = { capture: true, signal: this.#ended.signal };
     root.addEventListener('click', event => this.#clicked(event), options);
     root.addEventListener('keydown', event => this.#pressed(event), options);
-    for (const type of ['change', 'submit']) part('sheet').addEventListener(type, e => this.#formUsed(e), options);
     onLanguage(() => this.#load(), options.signal);
     this.#load();
   }
@@ -84,31 +79,13 @@ export class Previews {
     this.#button(/^\d$/.test(key) ? 'lesson choose ' + key : shortcuts[key])?.click();
   }
 
-  /** @param {Event} event */
-  #formUsed(event) {
-    event.preventDefault();
-    event.stopPropagation();
-    const sheet = this.#screen.part('sheet');
-    const filled = fieldsOf(sheet).filter(field => field.type !== 'checkbox' || field.checked);
-    const action = [event.type, ...filled.map(field => field.value)].join('\n');
-    if (action === 'submit') return; // Nothing is selected.
-
-    if (event.type === 'submit' || this.#next(action) !== undefined) {
-      this.#answer(action);
-    } else { // Only the engine can spell out this choice.
-      sheet.querySelector('code')?.replaceChildren();
-      sheet.querySelector('[type=submit]')?.removeAttribute('aria-disabled');
-    }
-  }
-
   /**
    * @param {string | undefined} action
    * @returns {HTMLElement | null}
    */
   #button(action) {
     if (!action) return null;
-    const selector = action.startsWith('submit') ? '.sheet [type=submit]' : `[data-a="${CSS.escape(action)}"]`;
-    return this.#screen.root.querySelector(selector);
+    return this.#screen.root.querySelector(`[data-a="${CSS.escape(action)}"]`);
   }
 
   /** @param {string} action */
@@ -123,9 +100,8 @@ export class Previews {
     if (next !== undefined) return this.#show(next);
 
     // An impatient second press counts once.
-    const button = this.#button(action);
-    this.#waiting = [...this.#waiting.filter(other => this.#button(other) !== button), action];
-    button?.setAttribute('aria-busy', 'true');
+    this.#waiting = [...this.#waiting.filter(other => other !== action), action];
+    this.#button(action)?.setAttribute('aria-busy', 'true');
     this.#screen.part('waiting').textContent = this.#saved?.loading ?? '';
   }
 
@@ -134,28 +110,17 @@ export class Previews {
     const { part } = this.#screen;
     const saved = /** @type {Saved} */ (this.#saved);
     const state = saved.states[number];
-    const sheet = part('sheet');
-    const focused = /** @type {HTMLInputElement} */ (document.activeElement);
-    const field = Math.max(0, fieldsOf(sheet).indexOf(focused));
-    const opener = saved.states[this.#state].form;
+    const focused = /** @type {HTMLElement} */ (document.activeElement);
     this.#state = number;
 
-    sheet.replaceChildren();
     for (const contents of joinPieces(saved, number)?.children ?? []) {
       part(contents.getAttribute('data-part') ?? '').replaceChildren(...contents.childNodes);
     }
     part('drawer').querySelector('.lesson-controls')?.setAttribute('inert', '');
-    sheet.hidden = !state.form;
-    sheet.setAttribute('aria-label', sheet.querySelector('h2')?.textContent ?? '');
     if (state.step) part('app').dataset.lesson = state.step;
-    if (state.form) fieldsOf(sheet)[field]?.focus();
-    else if (!focused.isConnected) (this.#button(opener ?? focused.dataset.a) ?? part('stage')).focus();
+    if (!focused.isConnected) (this.#button(focused.dataset.a) ?? part('stage')).focus();
 
-    // The engine takes over from these, as it does after a reload.
-    if (state.run) {
-      history.replaceState({ etcdscope: state.run }, '');
-      part('live').textContent = part('summary').textContent;
-    }
+    // The engine takes over from this, as it does after a reload.
     if (state.progress) remember('lesson.' + part('app').dataset.prerendered, state.progress);
   }
 
@@ -172,27 +137,6 @@ export class Previews {
     await host.whenReady;
     this.#ended.abort();
     delete part('app').dataset.early;
-    if (state?.run && !matchMedia('(prefers-reduced-motion: reduce)').matches) host.perform('play');
-    if (state?.form) this.#reopen(state.form);
     for (const action of this.#waiting) this.#button(action)?.click();
-  }
-
-  /**
-   * Opens the live form with what was typed into the saved one.
-   * @param {string} form
-   */
-  #reopen(form) {
-    const sheet = this.#screen.part('sheet');
-    const before = fieldsOf(sheet);
-    const focused = document.activeElement;
-    this.#button(form)?.click();
-    fieldsOf(sheet).forEach((field, i) => {
-      const old = before[i];
-      if (field.type !== 'checkbox') field.value = old.value;
-      else if (field.checked !== old.checked) field.click();
-      if (old !== focused) return;
-      field.focus();
-      if (field.type === 'text') field.setSelectionRange(old.selectionStart, old.selectionEnd);
-    });
   }
 }

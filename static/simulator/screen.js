@@ -4,6 +4,7 @@ import { pageURL } from '../site/files.js';
 import { language, onLanguage, recall, showLanguage, showTheme, supportedLanguage } from '../site/settings.js';
 import { format, textsOf, translateTexts } from '../site/texts.js';
 import { isOutdated } from '../site/update.js';
+import { Unsupported } from './engine.js';
 import { idOf } from './markup.js';
 
 /** @typedef {import('../site/texts.js').Translate} Translate */
@@ -32,7 +33,8 @@ export class Screen {
     this.isSitePage = this.inSite && root === document.body;
 
     const title = root === document.body && !this.inSite ? document.querySelectorAll('head title') : [];
-    this.#texts = [this.part('app'), this.part('fatal'), ...title].flatMap(part => textsOf(part, '.site-header'));
+    const parts = [this.part('app'), this.part('fatal'), ...title];
+    this.#texts = parts.flatMap(part => textsOf(part, '.site-header, .first-screen'));
     if (!this.inSite && this.#recall('theme')) this.setTheme(this.#recall('theme'));
 
     /** @type {Promise<void>} resolves once Go has painted the first frame */
@@ -149,6 +151,13 @@ export class Screen {
     this.#display('fatal-text', t => say(t).join(' '));
     this.part('fatal').hidden = false;
     this.root.dispatchEvent(new CustomEvent('etcdscope:failed', { detail: say(format)[0] }));
+  }
+
+  /** @param {unknown} error why the engine could not be loaded */
+  failToLoad(error) {
+    const { message } = /** @type {Error} */ (error);
+    this.fail(error instanceof Unsupported ? error.say : t => [message + '.',
+      navigator.onLine ? t('Check your connection and try again.') : t('You are offline. Reconnect, then try again.')]);
   }
 
   /**

@@ -1,4 +1,5 @@
-// What every page runs before it is painted, so that neither the theme nor the language flashes.
+// What every page runs before it is painted, so that no other theme, language or screen flashes.
+import { chooseScreen } from '../first-screen/entry.js';
 import { isSingleFile } from './files.js';
 import { forwardTo, lessonPageOf, pageOf } from './forward.js';
 import { attachHeader } from './header.js';
@@ -45,6 +46,7 @@ addEventListener('popstate', event => {
 // Someone who arrives at a translation of the guide stays in that language on the other pages.
 if (hasFixedLanguage && language() !== 'en' && !recall('language')) remember('language', language());
 applySettings();
+chooseScreen();
 addEventListener('pageshow', event => {
   if (event.persisted) applySettings();
 });

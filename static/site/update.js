@@ -1,5 +1,6 @@
 // Keeps the site for offline use, and notices when the host has a newer build.
 import { fileURL } from './files.js';
+import { language, onLanguage } from './settings.js';
 
 const bootName = /boot\.[0-9a-f]{10}\.js/; // Its hash covers every script, style sheet and binary.
 
@@ -14,8 +15,22 @@ export async function isOutdated() {
   return Boolean(latest) && latest !== build;
 }
 
-/** Starts the service worker, which downloads the whole site. Call it only once the page is usable. */
-export function keepOffline() {
+/** Reports whether the visitor has asked sites to use less data. */
+export const savesData = () => Boolean(Reflect.get(navigator, 'connection')?.saveData);
+
+function register() {
   const { offline } = document.body.dataset;
-  if (offline) navigator.serviceWorker?.register(fileURL(offline)).catch(() => {}); // A private window forbids it.
+  if (!offline || savesData()) return;
+  const worker = `${fileURL(offline)}?language=${language()}`;
+  navigator.serviceWorker?.register(worker).catch(() => {}); // A private window forbids it.
+}
+
+let isKept = false;
+
+/** Starts the service worker, which downloads the site in the reader's language. Call it once the page is usable. */
+export function keepOffline() {
+  if (isKept) return;
+  isKept = true;
+  register();
+  onLanguage(register);
 }

@@ -29,7 +29,7 @@ func TestDist(t *testing.T) {
 	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|` +
 		`^(.*/)?(index\.html|embed\.html|etcd-scope\.js|etcd-run\.js|offline\.js))(\.br|\.gz)?$`)
 	// So do the pages' folders and saved pictures.
-	ofAPage := regexp.MustCompile(`^(lessons|drills|diagnose|snapshot|planner|editor|play)(/|$)|^\w+\.previews\.json`)
+	ofAPage := regexp.MustCompile(`^(lessons|drills|diagnose|snapshot|planner|editor|play)(/|$)|^[\w.]+\.previews\.json`)
 	for _, name := range files {
 		base := filepath.Base(name)
 		notices := strings.HasPrefix(base, "notices.txt")

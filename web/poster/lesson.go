@@ -61,7 +61,7 @@ func (p *previewer) addLessonPage(f *wire.Frame) int {
 	index := lessons.Index{Lists: lessons.Lists{Lessons: p.screen.Root + "lessons/", Drills: p.screen.Root + "drills/"}}
 	index.Read(p.screen.Lessons)
 	parts := slices.DeleteFunc(p.parts(f, lessonPictures), func(part page.Part) bool {
-		return part.ID == "welcome" || f.Lesson.OnCall && part.ID != "bar"
+		return f.Lesson.OnCall && part.ID != "bar"
 	})
 	if model, err := registry.Decode(f); err == nil { // parts has reported it otherwise.
 		index.Mentions = registry.Draw(model, f, lessonPictures[0].size, nil).Mentions
@@ -90,7 +90,6 @@ func layOutLesson(index []byte, f *wire.Frame) []byte {
 		`id="app"`, app,
 		`id="toolbox"`, `id="toolbox" inert`,
 		`id="panes"`, `id="panes" inert`,
-		`id="welcome"`, `id="welcome" hidden`,
 		`aria-label="Lessons" hidden`, `aria-label="Lessons"`,
 		`<h1>etcdscope</h1>`, "<h1>"+html.EscapeString(f.Card.Title)+"</h1>",
 	).Replace(string(index)))

@@ -1,6 +1,7 @@
 package poster
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -23,7 +24,8 @@ type Screen struct {
 }
 
 // Prerender fills the screen into the text of index.html, as Into does. It also returns the saved pictures with which
-// static/simulator/previews.js answers the first presses.
+// static/simulator/previews.js answers the first presses. The home page also gets the first screen, whose own saved
+// pictures come from Experiments.
 func (s Screen) Prerender(index []byte) (filled, previews []byte, err error) {
 	catalog, err := tr.Shared(s.Catalog)
 	if err != nil {
@@ -33,7 +35,8 @@ func (s Screen) Prerender(index []byte) (filled, previews []byte, err error) {
 
 	p := &previewer{screen: s}
 	if s.Lesson == nil {
-		p.addHome()
+		f := p.newSession().frame
+		p.add(state{}, f, p.parts(f, pictures))
 	} else {
 		p.addLesson()
 	}
@@ -47,6 +50,12 @@ func (s Screen) Prerender(index []byte) (filled, previews []byte, err error) {
 	}
 	if s.Lesson != nil {
 		filled = layOutLesson(filled, p.firstFrame)
+	} else {
+		first, err := firstScreen()
+		if err != nil {
+			return nil, nil, fmt.Errorf("poster: %w", err)
+		}
+		filled = bytes.Replace(filled, []byte("</header>"), []byte("</header>"+first), 1)
 	}
 	previews, err = json.Marshal(map[string]any{"version": 1, "pieces": p.pieces.All, "states": p.states,
 		"loading": tr.T("This will run once the simulator has loaded.")})
@@ -56,10 +65,8 @@ func (s Screen) Prerender(index []byte) (filled, previews []byte, err error) {
 // state is a figure.State, with what the engine needs to take over from it.
 type state struct {
 	Pieces []int          `json:"pieces"` // a <div data-part=ID> for each element to fill
-	Next   map[string]int `json:"next"`   // by the data-a of a button, or by "submit" or "change" and a form's values
+	Next   map[string]int `json:"next"`   // by the data-a of a button
 
-	Run      string `json:"run,omitempty"`      // the link of a run that the visitor has changed
-	Form     string `json:"form,omitempty"`     // the data-a of the button whose form is open
 	Progress string `json:"progress,omitempty"` // in a lesson, as the browser stores it
 	Step     string `json:"step,omitempty"`     // of a lesson, as the style sheet knows it
 }
@@ -103,7 +110,6 @@ type session struct {
 	previewer *previewer
 	engine    *engine.Engine
 	frame     *wire.Frame
-	link      string
 }
 
 func (p *previewer) newSession() *session {
@@ -118,9 +124,6 @@ func (s *session) tick(actions ...wire.Action) {
 		r.Frame.Model = s.frame.Model // It has not changed.
 	}
 	s.frame = r.Frame
-	if r.Kept != nil {
-		s.link = r.Kept.Link
-	}
 	for _, line := range r.Lines {
 		if line.Kind == wire.LineErr {
 			s.previewer.err = errors.New(line.Text)

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 
@@ -17,16 +16,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
 	"github.com/etcdscope/etcdscope/internal/publish/frontend"
-)
-
-const serviceWorker = "offline.js"
-
-var (
-	// previewFile matches what crawlers read, and the saved pictures, which are of no use once the engine is at hand.
-	previewFile = regexp.MustCompile(`(\.png|previews\.json)$`)
-	// onlineOnly matches the other files that the service worker leaves out: the license notices, the scenarios, the
-	// sitemap, and the snapshot inspector's binaries and sample.
-	onlineOnly = regexp.MustCompile(`^(notices|scenarios|sitemap)[.-]|^snapshot.*\.(wasm|bin)$`)
 )
 
 // Publish writes the site into dir, for any static host and any path. It adds the service worker, a _headers file, and
@@ -44,18 +33,6 @@ func (d *Draft) Publish(dir, home string, quality int) error {
 		return err
 	}
 	return os.WriteFile(filepath.Join(dir, "_headers"), d.headers(), 0o644)
-}
-
-func (d *Draft) addServiceWorker() (err error) {
-	cached := maps.Clone(d.files)
-	maps.DeleteFunc(cached, func(name string, _ []byte) bool {
-		return previewFile.MatchString(name) || onlineOnly.MatchString(name)
-	})
-	d.files[serviceWorker], err = d.bundle.Script(serviceWorker, map[string]any{
-		"CACHED_FILES":  append([]string{"./"}, slices.Sorted(maps.Keys(cached))...),
-		"CACHE_VERSION": frontend.Hash(cached),
-	})
-	return err
 }
 
 // headers returns the _headers file for Cloudflare and Netlify. Cloudflare joins the values when two rules set the

@@ -72,6 +72,19 @@ func TestTheServiceWorkerListsWhatIsNeededOffline(t *testing.T) {
 	}
 }
 
+func TestAFileIsKeptOfflineOnlyForItsReaders(t *testing.T) {
+	for name, want := range map[string]string{
+		"vi.0123456789.po": "vi", "guide/vi/quorum.html": "vi", "guide/vi/search.json": "vi", "lessons/vi/S1.txt": "vi",
+		"guide/quorum.html": "en", "guide/errors/index.html": "en", "lessons/en/S1.txt": "en",
+		"lessons/S1.txt": "", "lessons/S1/index.html": "", "lessons/quiz/key.txt": "", "docs/using.html": "",
+		"guide.0123456789.js": "", "index.html": "",
+	} {
+		if got := languageOf(name); got != want {
+			t.Errorf("%s is for the readers of %q, want %q", name, got, want)
+		}
+	}
+}
+
 func TestStaticHostsGetThePolicy(t *testing.T) {
 	_, read := mustPublish(t, "wasm")
 	for _, page := range []string{"index.html", "embed.html"} {

@@ -46,6 +46,8 @@ var menus = []menu{
 			Detail: msg.Mark("Your own figure, for docs, slides or a class")},
 		{Path: "docs/runnable.html", Text: msg.Mark("Make a tutorial runnable"),
 			Detail: msg.Mark("One script tag adds Run to your code blocks")},
+		{Path: "#tutorial", Text: msg.Mark("Run your tutorial"),
+			Detail: msg.Mark("Type its commands on empty machines")},
 		{Path: "#class", Text: msg.Mark("Teach or join a class"), Detail: msg.Mark("Students follow your run and vote")},
 		{Path: "#present", Text: msg.Mark("Present on a projector"), Detail: msg.Mark("Large text, for use with a clicker")},
 		{Path: "#lecture", Text: msg.Mark("Give the Raft lecture"), Detail: msg.Mark("From elections to Figure 8")},

@@ -36,8 +36,34 @@ func (s *Site) addSimulator() error {
 			"Write keys, break the cluster, ask why."),
 		Meta: map[string]string{"lessons": strings.Join(lessons, " ")},
 	}, markup, "")
+	s.addExperiments()
 	s.add("embed.html", func() ([]byte, error) { return s.embedPage(markup) })
 	return nil
+}
+
+// addExperiments adds the saved experiments of the home page's first screen.
+func (s *Site) addExperiments() {
+	if s.layout.Bundle.Mode == frontend.SingleFile { // It has the engine from the start.
+		return
+	}
+	for _, l := range locale.Languages {
+		s.add(l.Code+".first.previews.json", func() ([]byte, error) {
+			catalog, err := s.readCatalog(l.Code)
+			if err != nil {
+				return nil, err
+			}
+			return poster.Experiments(catalog)
+		})
+	}
+}
+
+// readCatalog returns the text of a language's PO file. English has none.
+func (s *Site) readCatalog(language string) (string, error) {
+	if language == "en" {
+		return "", nil
+	}
+	catalog, err := fs.ReadFile(s.module, "static/"+language+".po")
+	return string(catalog), err
 }
 
 // simulatorBody puts the site's header in the place of the simulator's own, whose controls go into its slot.
@@ -85,19 +111,16 @@ func (s *Site) addSimulatorPage(p layout.Page, markup []byte, lesson string) {
 type screen struct{ markup, previews []byte }
 
 func (s *Site) prerender(markup []byte, lesson, language string) (first screen, err error) {
-	var catalog []byte
-	if language != "en" {
-		catalog, err = fs.ReadFile(s.module, "static/"+language+".po")
-		if err != nil {
-			return first, err
-		}
+	catalog, err := s.readCatalog(language)
+	if err != nil {
+		return first, err
 	}
 	lessons, err := fs.ReadFile(s.module, "lessons/"+language+"/catalog.txt")
 	if err != nil {
 		return first, err
 	}
 
-	page := poster.Screen{Catalog: string(catalog), Lessons: string(lessons), Root: "./"}
+	page := poster.Screen{Catalog: catalog, Lessons: string(lessons), Root: "./"}
 	if lesson != "" {
 		page.Lesson, err = s.readLesson(lesson, language)
 		if err != nil {

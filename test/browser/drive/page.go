@@ -29,10 +29,18 @@ type Setting struct {
 	Dark          bool
 	ReducedMotion bool
 	ForcedColors  bool
+	FirstVisit    bool   // the home page opens with the first screen, and not with the simulator
 	Before        string // script that runs before the page's own
 	Beside        *Page  // another window of the same profile; nil: a fresh one
 	RealTime      bool   // the page keeps the browser's clock: for measurements, and for requests that are left hanging
 }
+
+// returningVisitor has asked for all views and controls on an earlier visit. Only reading the setting is faked, so
+// that tests can still look for what a page has stored. It must come first, because some tests then block storage.
+const returningVisitor = `{
+	const getItem = Storage.prototype.getItem;
+	Storage.prototype.getItem = function (key) { return key === 'etcdscope.home' ? 'simulator' : getItem.call(this, key); };
+}`
 
 // Size is that of the window in CSS pixels; a browser's zoom says how many pixels of the screen make one of them.
 type Size struct {
@@ -85,6 +93,9 @@ func (b *Browser) Blank(t Reporter, s Setting) *Page {
 		s.Before = p.clock.script() + s.Before
 	}
 	s.Before = stallEngine() + s.Before
+	if !s.FirstVisit {
+		s.Before = returningVisitor + s.Before
+	}
 	var err error
 	if p.tab, err = b.open(s, p.complain); err != nil {
 		t.Fatalf("opening a tab: %v", err)

@@ -17,13 +17,14 @@
 //
 // The packages, each of which imports only those above it:
 //
-//	say       sentences, and the names and numbers in them
-//	status    whether the cluster can write now, why not, and what would repair it
-//	story     what has happened, as beats
-//	topic     what each view says about its own subject
-//	verdict   the answer to the user's experiment
-//	why       the explanations on Why cards
-//	raftcard  what a member checks when a Raft message arrives
+//	say         sentences, and the names and numbers in them
+//	status      whether the cluster can write now, why not, and what would repair it
+//	story       what has happened, as beats
+//	topic       what each view says about its own subject
+//	verdict     the answer to the user's experiment
+//	why         the explanations on Why cards
+//	raftcard    what a member checks when a Raft message arrives
+//	commentary  the first screen's sentences, for someone who has never heard of Raft
 //
 // Three more supply words to the whole front end, and make no claims:
 //

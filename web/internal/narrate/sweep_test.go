@@ -124,6 +124,10 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 		[]world.Timed{{At: sim.Second, Command: script.Restart{Member: "n1"}}},
 		2 * sim.Second})
 
+	for _, visit := range visits {
+		h.auditVisit(strings.Split(visit, ","))
+	}
+
 	for _, template := range templates(t) {
 		if h.heard[template.text] == 0 {
 			t.Errorf("%s: %q never came up", template.position, template.text)

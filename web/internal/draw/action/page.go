@@ -64,6 +64,7 @@ const (
 	Fullscreen     Simple = "fullscreen"
 	Help           Simple = "help"
 	Tour           Simple = "start"
+	FirstScreen    Simple = "experiments"
 	Classroom      Simple = "class"
 	Present        Simple = "present"
 	Notes          Simple = "notes"

@@ -104,6 +104,7 @@ func SettingsMenu(s Site) []h.Node {
 	return h.List(
 		h.If(s.Narrow, menu.Group("", runItems(s), menu.Item(tr.T("Share"), action.Send{Kind: wire.Share}))),
 		menu.Group("", menu.Shortcut(tr.T("Help"), action.Help, ""), menu.Item(tr.T("Take the guided tour"), action.Tour),
+			h.If(s.InSite, menu.Item(tr.T("Back to the three experiments"), action.FirstScreen)),
 			h.If(!s.Narrow, menu.Item(tr.T("Present on a projector"), action.Present)),
 			menu.Shortcut(tr.T("Full screen"), action.Fullscreen, "")),
 		h.If(!s.InSite, siteItems(s)),

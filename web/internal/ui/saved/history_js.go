@@ -28,8 +28,18 @@ func runInAddress() string {
 	return hash
 }
 
+// isOnFirstScreen reports whether the history entry is one of the first screen's; see static/first-screen/entry.js.
+func isOnFirstScreen() bool {
+	state := history().Get("state")
+	return state.Truthy() && state.Get("firstScreen").Truthy()
+}
+
 // traversed follows Back, Forward, or a new fragment in the address.
 func (k *Keeper) traversed() {
+	if isOnFirstScreen() { // It only runs before the simulator.
+		js.Global().Get("location").Call("reload")
+		return
+	}
 	if !history().Get("state").Truthy() && runInAddress() == "" && k.page() == k.pageOf(k.place) {
 		if !strings.HasPrefix(dom.Location("hash"), "#class=") {
 			k.record(false) // The link leads to a part of the page, so the run continues.
@@ -106,7 +116,7 @@ func (k *Keeper) runOfEntry() run {
 	}
 	r, ok := parse(state.Get("etcdscope").String())
 	if !ok {
-		return run{Link: state.Get("etcdscope").String()} // Saved pictures, and earlier versions, store only the link.
+		return run{Link: state.Get("etcdscope").String()} // The first screen, and earlier versions, store only the link.
 	}
 	for _, key := range []string{lastKey, ownKey} {
 		if latest := k.recall(key); latest.Link != "" && latest.family() == r.family() {
@@ -123,7 +133,7 @@ func (k *Keeper) recall(key string) run {
 
 // record writes the run and its place to the current history entry, or to a new one.
 func (k *Keeper) record(push bool) {
-	if !k.env.Options.Address || k.arriving {
+	if !k.env.Options.Address || k.arriving || isOnFirstScreen() {
 		return
 	}
 	method := "replaceState"

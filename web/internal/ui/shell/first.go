@@ -20,7 +20,7 @@ type Part struct {
 	Nodes []h.Node
 }
 
-// First returns the parts of the first screen, except for the picture.
+// First returns the parts of the page before the engine has loaded, except for the picture.
 func First(f *wire.Frame) []Part {
 	var controls []action.Control
 	if f.Model != nil {
@@ -33,7 +33,7 @@ func First(f *wire.Frame) []Part {
 		{"more-views", tabs.Overflow()},
 		{"health", header.Health(f)}, {"toggles", append(tabs.Toggles(), header.RunControls(f))},
 		{"summary", h.List(f.Summary)},
-		{"welcome", header.Welcome("./drills/")}, {"story", story.Of(f, picture.Caption{})},
+		{"story", story.Of(f, picture.Caption{})},
 		{"story-foot", story.Foot(f, true, true)},
 		{"tools", story.Controls(controls)},
 		{"playback", timeline.Playback(&f.Playback)}, {"pace", timeline.Pace(f)}}

@@ -126,9 +126,9 @@ func (s *Shell) paintBar() {
 
 func (s *Shell) paintHeader(f *wire.Frame) {
 	s.paintBar()
-	s.welcome = s.welcome && f.Run.Example && !s.course.Drawer.IsOpen()
+	s.welcome = s.welcome && !s.course.Drawer.IsOpen()
 	if s.welcome {
-		s.env.Paint("welcome", header.Welcome(s.env.PageURL("drills/")))
+		s.env.Paint("welcome", header.Welcome())
 	}
 	s.env.El("welcome").Show(s.welcome)
 	s.env.SetText("login", f.Login)

@@ -58,6 +58,7 @@ func (s *Shell) sent(a action.Action) {
 	switch a := a.(type) {
 	case action.Run, action.Fault:
 		run, _ := a.(action.Run)
+		s.welcome = false // The user has found their way.
 		s.console.CommandGiven(run.Output)
 		s.forms.CommandGiven()
 	case action.Explain, action.Visit:
@@ -164,6 +165,7 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.Fullscreen:     s.toggleFullscreen,
 		action.Help:           s.openHelp,
 		action.Tour:           s.openTour,
+		action.FirstScreen:    func() { env.Host.Call("firstScreen") },
 		action.Classroom:      func() { env.Host.Call("classroom") },
 		action.Present:        func() { env.Host.Call("present") },
 		action.Notes:          func() { env.Host.Call("notes") },
@@ -238,6 +240,7 @@ func (s *Shell) openHelp() {
 }
 
 func (s *Shell) openTour() {
+	s.welcome = false
 	s.env.El("dlg-help").Close()
 	if s.course.Drawer.IsOpen() {
 		s.course.Drawer.Close()

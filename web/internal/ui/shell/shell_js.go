@@ -56,7 +56,7 @@ type Shell struct {
 
 	catalog      wire.Catalog
 	deferred     action.All  // asked for before the first frame
-	welcome      bool        // the first screen is shown
+	welcome      bool        // the guided tour is on offer
 	file         string      // the name of the file whose run is being opened
 	moment       *wire.Frame // the newest frame that came with the view's model
 	shown        *wire.Frame // on the stage
@@ -103,7 +103,7 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	s.listen()
 	s.expose(tables)
 
-	s.welcome = o.Storage // An embed has its own context.
+	s.welcome = host.Get("offersTour").Truthy()
 	switch {
 	case s.keeper.OpenAddress():
 	case o.Run != "":

@@ -1,0 +1,92 @@
+// Shows the scenes of an experiment one after another, each for as long as it takes to read.
+import { morph } from './morph.js';
+
+// Someone who is also looking at the picture reads about 22 characters a second. All times are in ms.
+const timeToLook = 900;
+const timePerCharacter = 45;
+/** How long a message takes to reach its receiver at the end of a scene. network.css has the same. */
+const timeToArrive = 400;
+
+export class Projector {
+  /** @type {string[]} */
+  #scenes = [];
+  #at = 0;
+  #timer = 0;
+  #element;
+  #onRead;
+
+  /**
+   * @param {HTMLElement} element
+   * @param {() => void} onRead is called when there has been time to read the last scene
+   */
+  constructor(element, onRead) {
+    this.#element = element;
+    this.#onRead = onRead;
+  }
+
+  /** @param {string[]} scenes */
+  start(scenes) {
+    this.#scenes = scenes;
+    this.#at = 0;
+    this.play();
+  }
+
+  /**
+   * Shows scenes that the visitor has seen before: at the same step if there is one, and otherwise at their end.
+   * @param {string[]} scenes
+   */
+  restore(scenes) {
+    if (scenes.length !== this.#scenes.length) this.#at = scenes.length - 1;
+    this.#scenes = scenes;
+    this.#show();
+  }
+
+  play() {
+    this.#element.toggleAttribute('data-playing', true);
+    this.#show();
+  }
+
+  pause() {
+    this.#element.toggleAttribute('data-playing', false);
+    this.#show();
+  }
+
+  /** Goes back to the first scene, and leaves the pace to the visitor. */
+  replay() {
+    this.#at = 0;
+    this.pause();
+  }
+
+  /** @param {1 | -1} by */
+  step(by) {
+    this.#at = Math.min(Math.max(this.#at + by, 0), this.#scenes.length - 1);
+    if (by < 0) this.pause();
+    else this.#show();
+  }
+
+  stop() {
+    clearTimeout(this.#timer);
+  }
+
+  #show() {
+    const element = this.#element;
+    this.stop();
+    if (this.#scenes.length === 0) return;
+    element.removeAttribute('data-arriving');
+    morph(element, this.#scenes[this.#at]);
+
+    const caption = element.querySelector('.fs-caption')?.textContent ?? '';
+    const time = timeToLook + timePerCharacter * caption.length;
+    if (this.#at === this.#scenes.length - 1) {
+      this.#timer = window.setTimeout(this.#onRead, time);
+    } else if (element.hasAttribute('data-playing')) {
+      this.#timer = window.setTimeout(() => this.#moveOn(), time - timeToArrive);
+    }
+  }
+
+  #moveOn() {
+    if (document.hidden) return this.#show(); // The visitor is in another tab, and would miss the rest.
+    this.#element.toggleAttribute('data-arriving', true);
+    this.#timer = window.setTimeout(() => this.step(1), timeToArrive);
+  }
+}

@@ -1,0 +1,67 @@
+package firstscreen
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// logs returns the end of each member's log, and a line below that explains it.
+func (s *Scene) logs() h.Node {
+	title := tr.T("Each member's log of writes")
+	table := h.El("div", h.Role("table"), h.Label(title))
+	for i := range s.Members {
+		m := &s.Members[i]
+		row := h.El("div", h.Role("row"), h.Attr("data-role", string(m.Role)), h.El("b", h.Role("rowheader"), m.Name))
+		for _, e := range m.Log {
+			row.Add(entry(e))
+		}
+		table.Add(row)
+	}
+	return h.El("div", h.Class("fs-logs"), h.El("h3", title), table, s.legend())
+}
+
+func entry(e Entry) h.Node {
+	below := h.El("span", stateName(e.State))
+	if e.Replaced != "" {
+		below = h.El("del", h.Title(tr.T("discarded")), e.Replaced)
+	}
+	return h.El("div", h.Role("cell"), h.Attr("data-state", string(e.State)), h.Flag("data-elected", e.Elected),
+		h.Attr("data-tint", strconv.Itoa(scene.TermSlot(e.Term))), h.El("code", e.Text), " ", below)
+}
+
+func stateName(s State) string {
+	switch s {
+	case OnItsWay:
+		return tr.T("on its way")
+	case Writing:
+		return tr.T("writing")
+	case OnDisk:
+		return tr.T("on disk")
+	case Stranded:
+		return tr.T("unconfirmed")
+	default:
+		return ""
+	}
+}
+
+// legend counts the copies of a write that is under way, or else explains the mark of an election.
+func (s *Scene) legend() h.Node {
+	line := h.El("div", h.Class("fs-legend"))
+	if c := s.Copies; c != nil {
+		for i := range c.Need {
+			line.Add(h.El("i", h.Flag("data-has", i < c.Have)))
+		}
+		line.Add(h.Text(tr.T("%d of the %d copies that it needs", min(c.Have, c.Need), c.Need)))
+		return line
+	}
+
+	hasMark := func(m Member) bool { return slices.ContainsFunc(m.Log, func(e Entry) bool { return e.Elected }) }
+	if slices.ContainsFunc(s.Members, hasMark) {
+		line.With(h.El("i", h.Class("fs-mark")), tr.T("a new leader's first entry, which is empty"))
+	}
+	return line
+}
