@@ -218,7 +218,8 @@ test-browser: chromium ## run all browser tests in Chromium (ONLY=Lesson selects
 MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
 	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
 	DirectedLessonByMouse NoLeakInALesson VisitorDoesTheTasks WriteByFormAndFollowIt ALessonIsAnsweredBeforeTheEngine \
-	StoryStaysOnScreen WhatIfInALecture EditorWritesWhatTheAuthorDoes RunnablePageByMouse RunnablePageIsAGoodGuest
+	StoryStaysOnScreen WhatIfInALecture EditorWritesWhatTheAuthorDoes RunnablePageByMouse RunnablePageIsAGoodGuest \
+	TheThreeExperiments AllControlsOpenTheSameRunAndAreRemembered
 MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
 
 .PHONY: test-browser-main
@@ -242,7 +243,8 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 CROSS_BROWSER_TESTS = StoryStaysOnScreen Presenting RaftMessagesCanBeHeld AnExamQuestion \
 	FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
-	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts \
+	TheThreeExperiments ExperimentsPlayBefore AllControlsOpen TheFirstScreenByHand \
+	ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts \
 	SharingWarns TheEditorWarns RunnablePage ThePageFollows ThePageRefuses ARecordingOpens TheSimulatorLinkReturns
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
@@ -324,8 +326,8 @@ random-mutants: ## measure how many random bugs `make test` catches (MUTANTS=200
 screenshot: chromium ## retake the README's screenshots and its animation (needs ImageMagick and Gifsicle)
 	rm -rf build/frames && mkdir -p build/frames
 	cd test/browser && $(GO) run ./screenshot -frames ../../build/frames
-	mogrify -crop 1366x578+0+88 +repage +dither -format gif build/frames/*.png
-	gifsicle -O3 --colors 256 --loopcount --delay 10 build/frames/*.gif -o docs/kubernetes.gif
+	mogrify -crop 1280x540+0+52 +repage +dither -format gif build/frames/*.png
+	gifsicle -O3 --colors 256 --loopcount --delay 10 build/frames/*.gif -o docs/experiment.gif
 	cd test/browser && $(GO) run ./screenshot -all ../../docs -only screenshot
 
 .PHONY: pictures

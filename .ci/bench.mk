@@ -63,6 +63,11 @@ bench-load: chromium dist build/baseline-f3611e96/dist ## measure first answers 
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 1h -v -run 'TestMeasureLoad$(ONLY)' . \
 		-baseline '$(CURDIR)/build/baseline-f3611e96/dist'
 
+.PHONY: bench-first
+bench-first: chromium dist build/baseline-a45cf07f/dist ## compare the first screen's answers and CPU time with a45cf07f
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 1h -v -run 'TestFirstScreenBeside/$(ONLY)' . \
+		-baseline '$(CURDIR)/build/baseline-a45cf07f/dist'
+
 BASELINE ?= 9bb85aa4
 
 build/baseline-%/dist:
@@ -82,8 +87,8 @@ bench-embed: chromium node ## compare the memory of figures with RaftScope's (RA
 		-raftscope '$(RAFTSCOPE)'
 
 .PHONY: bench-idle
-bench-idle: chromium node ## compare the first screen's CPU time with RaftScope's (RAFTSCOPE=a full checkout)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestFirstScreenBesideRaftscope . \
+bench-idle: chromium node ## compare the example run's CPU time with RaftScope's (RAFTSCOPE=a full checkout)
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestTheExampleBesideRaftscope . \
 		-raftscope '$(RAFTSCOPE)'
 
 MINUTES ?= 60

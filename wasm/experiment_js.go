@@ -9,7 +9,7 @@ import (
 
 // answerExperiment answers a message of static/first-screen/episodes.js. A panic fails only that press.
 func answerExperiment(data js.Value) {
-	reply := map[string]any{"experiment": data.Get("experiment")}
+	reply := map[string]any{"request": data.Get("request")}
 	defer func() {
 		if why := recover(); why != nil {
 			reply["error"] = fmt.Sprint(why)
@@ -17,7 +17,8 @@ func answerExperiment(data js.Value) {
 		js.Global().Call("postMessage", reply)
 	}()
 
-	link, scenes, err := engine.Experiment(text(data, "from"), text(data, "press"), text(data, "catalog"))
+	asked := data.Get("experiment")
+	link, scenes, err := engine.Experiment(text(asked, "link"), text(asked, "press"), text(asked, "catalog"))
 	if err != nil {
 		reply["error"] = err.Error()
 		return

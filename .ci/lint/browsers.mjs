@@ -12,7 +12,7 @@ const oldest = [['chrome', 111], ['firefox', 121], ['safari', 16.4], ['safari_io
 
 const allowed = new Set([
   // The site has a fallback for these, or the build rewrites them.
-  'deviceMemory', 'field-sizing', 'light-dark', 'popover-open',
+  'deviceMemory', 'field-sizing', 'light-dark', 'popover-open', 'saveData',
   // These are refinements that a browser may ignore.
   '-moz-progress-bar', '-webkit-progress-bar', '-webkit-progress-value', 'accent-color', 'forced-color-adjust',
   'overscroll-behavior-x', 'resize', 'scripting', 'scrollbar-gutter', 'scrollbar-width', 'starting-style', 'text-wrap',

@@ -12,7 +12,7 @@ import { recall, remember } from '../site/settings.js';
 export const beginning = { from: '', press: '' };
 
 /** @returns {Entry | undefined} that of the current history entry, unless it belongs to the simulator */
-export const currentEntry = () => history.state?.firstScreen;
+export const storedEntry = () => history.state?.firstScreen;
 
 /** @param {Entry} entry */
 export const keepEntry = entry => history.replaceState({ firstScreen: entry }, '');
@@ -27,7 +27,7 @@ function isInUse() {
 }
 
 function opensSimulator() {
-  if (currentEntry()) return false;
+  if (storedEntry()) return false;
   const namesRun = location.hash || history.state?.etcdscope;
   return Boolean(namesRun || recall('home') === 'simulator' || isInUse() || hasClass());
 }

@@ -31,23 +31,26 @@ function findSaved({ episodes, pieces }, { from, press }) {
   return { link, scenes: scenes.map(scene => scene.map(piece => pieces[piece]).join('')) };
 }
 
+/** The engine has loaded, but cannot go on with the run, which may have grown too long for a link. */
+export class Refusal extends Error {}
+
 let requests = 0;
 
 /**
  * @param {Worker} worker
- * @param {Entry & {catalog: string}} request
+ * @param {{link: string, press: string, catalog: string}} experiment
  * @returns {Promise<Episode>}
  */
-function askEngine(worker, request) {
-  const experiment = ++requests;
+function askEngine(worker, experiment) {
+  const request = ++requests;
   return new Promise((resolve, reject) => {
     worker.addEventListener('message', function answered({ data }) {
-      if (data.experiment !== experiment) return;
+      if (data.request !== request) return;
       worker.removeEventListener('message', answered);
-      if (data.error) reject(new Error(data.error));
+      if (data.error) reject(new Refusal(data.error));
       else resolve(data);
     });
-    worker.postMessage({ experiment, ...request });
+    worker.postMessage({ request, experiment });
   });
 }
 
@@ -76,6 +79,6 @@ export class Episodes {
 
     this.#catalog ??= fetchCatalog(this.#language);
     const [{ worker }, catalog] = await Promise.all([loadEngine(this.#screen), this.#catalog]);
-    return askEngine(worker, { ...entry, catalog: catalog?.source ?? '' });
+    return askEngine(worker, { link: entry.from, press: entry.press, catalog: catalog?.source ?? '' });
   }
 }

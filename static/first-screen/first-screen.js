@@ -3,8 +3,8 @@
 import { loadEngine } from '../simulator/engine.js';
 import { language, onLanguage, recall, remember } from '../site/settings.js';
 import { keepOffline, savesData } from '../site/update.js';
-import { beginning, currentEntry, keepEntry, preferSimulator, showSimulator } from './entry.js';
-import { Episodes } from './episodes.js';
+import { beginning, storedEntry, keepEntry, preferSimulator, showSimulator } from './entry.js';
+import { Episodes, Refusal } from './episodes.js';
 import { Projector } from './projector.js';
 import { listenForStrokes } from './stroke.js';
 
@@ -21,7 +21,7 @@ export class FirstScreen {
   #element;
   #projector;
   #episodes;
-  #entry = currentEntry() ?? beginning;
+  #entry = storedEntry() ?? beginning;
   /** the link to the end of the experiment that is shown */
   #link = '';
   /** @type {string[]} the presses that were made while an earlier one was waiting */
@@ -67,7 +67,7 @@ export class FirstScreen {
       this.#episodes = new Episodes(this.#screen, code);
       this.#restored = this.#restore();
     }, signal);
-    addEventListener('popstate', () => currentEntry() ? location.reload() : this.#end(), { signal });
+    addEventListener('popstate', () => storedEntry() ? location.reload() : this.#end(), { signal });
   }
 
   /** A failure is reported only if a press turns out to need the engine. */
@@ -88,8 +88,15 @@ export class FirstScreen {
       if (!isPrerendered) this.#projector.restore(scenes);
       this.#element.removeAttribute('data-restoring');
     } catch (error) {
-      this.#screen.failToLoad(error);
+      this.#fail(error);
     }
+  }
+
+  /** @param {unknown} error */
+  #fail(error) {
+    if (!(error instanceof Refusal)) return this.#screen.failToLoad(error);
+    this.#screen.part('fatal-fresh').hidden = false;
+    this.#screen.fail(t => [t('The simulator stopped: %s.', error.message)]);
   }
 
   /** @param {Element} button */
@@ -129,7 +136,7 @@ export class FirstScreen {
       if (press === allControls) await this.#openControls();
       else await this.#play({ from: this.#link, press });
     } catch (error) {
-      this.#screen.failToLoad(error);
+      this.#fail(error);
     }
     this.#queue.shift();
     this.#setWaiting(false);
@@ -145,7 +152,8 @@ export class FirstScreen {
     const screen = this.#screen;
     this.#isWaiting = waiting;
     this.#element.toggleAttribute('data-waiting', waiting);
-    screen.part('waiting').textContent = waiting ? screen.translate('This will run once the simulator has loaded.') : '';
+    const notice = screen.translate('This will run once the simulator has loaded.');
+    screen.part('waiting').textContent = waiting ? notice : '';
   }
 
   /** @param {import('./entry.js').Entry} entry */
@@ -163,7 +171,6 @@ export class FirstScreen {
       /** @type {HTMLElement | null} */ (this.#element.querySelector('.fs-buttons button'))?.focus();
     }
     if (episodes !== this.#episodes) this.#restored = this.#restore(); // The language has changed in the meantime.
-    this.#prepareEngine();
   }
 
   async #openControls() {

@@ -1,5 +1,6 @@
 // Changes the page into another scene's markup. Elements stay where they can, and so keep the focus and their
 // transitions. paint.js does this for the simulator, but needs the engine to find the differences.
+import { pageURL } from '../site/files.js';
 
 /**
  * @param {Node} shown
@@ -55,5 +56,8 @@ function morphChildren(parent, source) {
 export function morph(element, markup) {
   const template = document.createElement('template');
   template.innerHTML = markup;
+  for (const link of template.content.querySelectorAll('a')) { // The single file has addresses of its own.
+    link.href = pageURL(link.getAttribute('href')?.replace('./', '') ?? '');
+  }
   morphChildren(element, template.content);
 }

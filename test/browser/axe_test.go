@@ -112,6 +112,26 @@ func TestAxe(t *testing.T) {
 	}
 }
 
+func TestAxeFirstScreen(t *testing.T) {
+	axe, err := os.ReadFile(os.Getenv("AXE"))
+	if err != nil {
+		t.Fatalf("axe-core: %v; run it with make axe", err)
+	}
+	for name, setting := range map[string]drive.Setting{"light": {}, "dark": {Dark: true}, "phone": {Phone: true}} {
+		t.Run(name, func(t *testing.T) {
+			s := firstVisit(t, site.URL, setting)
+			s.include(axe)
+			s.judged("the headline", "html")
+			for _, press := range []string{"write", "split", "heal", "crash"} {
+				s.experiment(press)
+				s.judged(press, "html")
+			}
+			s.Click("[data-do=replay]")
+			s.judged("a step", "html")
+		})
+	}
+}
+
 // TestAxeTools looks at Diagnose, the snapshot inspector and the planner, before and after they are used.
 func TestAxeTools(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))

@@ -98,7 +98,13 @@ func TestSingle(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := scope{chromium.Open(t, "file://"+filepath.ToSlash(filepath.Join(dir, "single.html")), drive.Setting{}), t}
+	address := "file://" + filepath.ToSlash(filepath.Join(dir, "single.html"))
+	first := firstVisit(t, address, drive.Setting{})
+	first.experiment("write")
+	first.ClickText(".fs-playback a", "Why?")
+	first.See("#drawer", "When is a write to etcd safe?")
+
+	s := scope{chromium.Open(t, address, drive.Setting{}), t}
 	s.awaitCluster()
 	s.untilLed()
 
@@ -115,7 +121,7 @@ func TestSingle(t *testing.T) {
 	s.See("#steps", "takes over")
 
 	for _, tool := range toolUses {
-		s.Go("file://" + filepath.ToSlash(filepath.Join(dir, "single.html")) + "?page=" + tool.page + "/")
+		s.Go(address + "?page=" + tool.page + "/")
 		s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")
 		tool.use(s)
 		s.See(tool.answer, tool.english)

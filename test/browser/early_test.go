@@ -25,44 +25,13 @@ func openEarly(t *testing.T, path, before string) (s scope, load func()) {
 	}
 }
 
-func TestTheEngineContinuesFromASavedPicture(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		presses []string
-		shows   string
-	}{
-		"crash":     {[]string{"[data-a^='do crash']"}, "down"},
-		"write":     {[]string{"[data-a='op put']", "#sheet [type=submit]"}, "replicas=5"},
-		"partition": {[]string{"[data-a=splitter]", "#sheet [value=n3]", "#sheet [type=submit]"}, "no quorum"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			s, load := openEarly(t, "", "")
-			s.Gone("#first svg", c.shows)
-			for _, selector := range c.presses {
-				s.Click(selector)
-			}
-			s.See("#first svg", c.shows)
-			saved := s.Text("#health") + s.Text("#transport .time")
-
-			load()
-			s.See("#scene", c.shows)
-			if live := s.Text("#health") + s.Text("#transport .time"); live != saved {
-				t.Errorf("the saved picture says %q, but the live page %q", saved, live)
-			}
-		})
-	}
-}
-
-func TestAWriteOfOnesOwnWaitsForTheEngine(t *testing.T) {
+func TestAPressInTheSimulatorWaitsForTheEngine(t *testing.T) {
 	t.Parallel()
 	s, load := openEarly(t, "", "")
-	s.Click("[data-a='op put']")
-	s.Type("#op-value", "42")
-	s.Click("#sheet [type=submit]")
+	s.Click("[data-a^='do crash']")
 	s.See("#waiting", "once the simulator has loaded")
 	load()
-	s.said("put replicas 42")
+	s.See("#scene", "down")
 }
 
 func TestALessonIsAnsweredBeforeTheEngine(t *testing.T) {

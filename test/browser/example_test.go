@@ -14,7 +14,6 @@ func TestTheExamplePlaysUnlessMotionIsReduced(t *testing.T) {
 	for _, reduced := range []bool{false, true} {
 		s := open(t, "", drive.Setting{ReducedMotion: reduced})
 		for range 2 {
-			s.See("#welcome", "Try to break it")
 			s.See("#scene", "image = v")
 			s.Advance(time.Second)
 			if drive.Eval[bool](s.Page, playing) == reduced {

@@ -15,14 +15,17 @@ import (
 const impatientVisitor = `{
 	const find = selector => [...document.querySelectorAll(selector)]
 		.find(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[inert]'));
-	const press = selector => () => document.querySelector('#app:is([data-early], [data-state=ready])') &&
+	const pressable = '#app:is([data-early], [data-state=ready]), .first-screen';
+	const press = selector => () => document.querySelector(pressable) &&
 		find(selector) && !find(selector).click();
 	const see = (selector, text) => () => find(selector)?.textContent.includes(text);
 	const paste = (selector, text) => () => find(selector) &&
 		Object.assign(find(selector), { value: text }).dispatchEvent(new Event('input', { bubbles: true }));
+	let began = 0;
+	const startClock = () => began = performance.now();
 	const steps = [%s];
 	(function next() {
-		if (steps.length === 0) return window.answered = performance.now();
+		if (steps.length === 0) return window.answered = performance.now() - began;
 		if (steps[0]()) steps.shift();
 		requestAnimationFrame(next);
 	})();
@@ -33,15 +36,10 @@ func TestMeasureLoadToFirstUse(t *testing.T) {
 	if *baseline == "" {
 		t.Skip("run make bench-load")
 	}
-	const submit = `press('#sheet [type=submit]'), `
 	for _, c := range []struct {
 		name, oldPath, path, steps string
 		target                     float64
 	}{
-		{"write", "", "", `press('[data-a="op put"]'), ` + submit + `see('#canvas', 'replicas=5')`, 0.2},
-		{"crash", "", "", `press('[data-a^="do crash"]'), see('#canvas', 'down')`, 0.2},
-		{"partition", "", "", `press('[data-a=splitter]'), press('#sheet [value=n3]'), ` + submit +
-			`see('#canvas', 'no quorum')`, 0.2},
 		{"lesson", "#lesson/S1", "lessons/S1/", `press('.options button'), see('.options [aria-pressed=true]', '')`, 0.15},
 		{"diagnosis", "#diagnose", "diagnose/", `paste('#diagnose-text', 'etcdserver: mvcc: database space exceeded'), ` +
 			`see('#diagnose-verdict', 'quota')`, 0.5},
@@ -68,7 +66,7 @@ func secondsToUse(t *testing.T, dir, path, steps string) float64 {
 		server.CloseClientConnections()
 		server.Close()
 	})
-	setting := drive.Setting{Before: fmt.Sprintf(impatientVisitor, steps), RealTime: true}
+	setting := drive.Setting{Before: fmt.Sprintf(impatientVisitor, steps), RealTime: true, FirstVisit: true}
 	page := chromium.Open(t, server.URL+"/"+path, setting)
 	page.Wait("an answer", "window.answered > 0")
 	return drive.Eval[float64](page, "answered") / 1000

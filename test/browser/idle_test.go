@@ -15,8 +15,8 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// TestFirstScreenBesideRaftscope compares the CPU time of the two pages while they run untouched for 30 s.
-func TestFirstScreenBesideRaftscope(t *testing.T) {
+// TestTheExampleBesideRaftscope compares the CPU time of the two pages while they run untouched for 30 s.
+func TestTheExampleBesideRaftscope(t *testing.T) {
 	if *raftscope == "" {
 		t.Skip("run make bench-idle RAFTSCOPE=DIR")
 	}
@@ -55,7 +55,8 @@ func idleCPU(t *testing.T, dir string) float64 {
 
 // cpuWhileIdle returns the CPU seconds that the browser uses in half a minute, once a page shows its cluster.
 func cpuWhileIdle(p *drive.Page) (seconds float64) {
-	p.Wait("the cluster", `document.querySelector('#servers .server, #app[data-state=ready]')`)
+	p.Wait("the cluster", `document.querySelector('#servers .server, #app[data-state=ready]') ||
+		document.querySelector('.first-screen[data-live]') && window.etcdscope?.mount`)
 	time.Sleep(playedFor)
 	before := browserCPU()
 	time.Sleep(30 * time.Second)

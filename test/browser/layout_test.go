@@ -15,7 +15,7 @@ const settledRun = three + "&a=500000+put+color+blue&t=1000000"
 // siteControls counts the brand, Simulator, Teach and embed, search, the language and the theme in the site's header.
 const siteControls = 6
 
-func TestTheStageDominatesTheFirstScreen(t *testing.T) {
+func TestTheStageDominatesTheSimulator(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
 	if stage := s.rect("#canvas"); stage.W*stage.H < 0.6*1440*900 {
@@ -24,7 +24,7 @@ func TestTheStageDominatesTheFirstScreen(t *testing.T) {
 	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll(
 		'button, a, summary, input, select, textarea')]
 		.filter((e) => e.checkVisibility() && !e.closest('#stage, .skip')).map((e) => e.dataset.a ?? e.id)`)
-	const most = 28 + 4 + 3 + siteControls // the simulator's own; the banner's; Drills, Present and Skip
+	const most = 28 + 3 + siteControls // the simulator's own; Drills, Present and Skip
 	if len(controls) > most {
 		t.Errorf("%d controls outside the stage, want at most %d: %q", len(controls), most, controls)
 	}
@@ -60,22 +60,6 @@ func TestFormsAndCardsCoverNothing(t *testing.T) {
 		if now := s.rect("#tools button"); now != button {
 			t.Errorf("%s moves the buttons from %v to %v", step[0], button, now)
 		}
-	}
-}
-
-func TestTheWaysIn(t *testing.T) {
-	t.Parallel()
-	for label, outcome := range map[string][2]string{
-		"Follow a kubectl command": {"#app[data-view=kubernetes] #scene", "web: 4 replicas"},
-		"Fix an outage":            {".course", "You are on call"},
-	} {
-		t.Run(label, func(t *testing.T) {
-			s := open(t, "", drive.Setting{})
-			s.See("#welcome", "Kubernetes")
-			s.ClickText("#welcome .way", label)
-			s.See(outcome[0], outcome[1])
-			s.Gone("#welcome", "")
-		})
 	}
 }
 

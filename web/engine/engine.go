@@ -257,7 +257,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	return r, wire.Motion{Now: float32(w.Now()) / 1000, Timers: view.Timers(w), Messages: view.Moving(w, &p)}
 }
 
-// frameGap returns how long the last frame stays while the run plays. The first screen may be left running for long,
+// frameGap returns how long the last frame stays while the run plays. The example may be left running for long,
 // so it saves the frames in which nothing has happened. Its messages and timers move without them.
 func (e *Engine) frameGap() time.Duration {
 	if e.pageView().Network && e.made.turn == e.run.World().Turn() && e.isExample() {

@@ -102,7 +102,7 @@ const (
 	garbageRoom  = 64 << 20 // bytes of garbage up to which there may be more than the least
 )
 
-// firstScreenGarbage is the percentage for the first screen, which computes little and may be left open all day.
+// firstScreenGarbage is the percentage for the example run, which computes little and may be left open all day.
 const firstScreenGarbage = 30
 
 // seekRoom is how much garbage may come up while somebody goes back and forth in the past, in sixteenths of the budget:

@@ -17,6 +17,7 @@ func TestPagesAreCompleteBeforeAnyScriptRuns(t *testing.T) {
 		"editor/starters-en.json": {`"leader":`},
 		"lessons/S1/index.html":   {`data-prerendered="S1"`, `data-directed="true"`},
 		"drills/O1/index.html":    {`data-on-call="true"`, `id="toolbox" inert`},
+		"vi.first.previews.json":  {"Chia mạng", "là leader mới"},
 		"vi.previews.json":        {"Ghi"},
 	} {
 		content := string(contentOf(t, name))

@@ -39,7 +39,9 @@ type Setting struct {
 // that tests can still look for what a page has stored. It must come first, because some tests then block storage.
 const returningVisitor = `{
 	const getItem = Storage.prototype.getItem;
-	Storage.prototype.getItem = function (key) { return key === 'etcdscope.home' ? 'simulator' : getItem.call(this, key); };
+	Storage.prototype.getItem = function (key) {
+		return key === 'etcdscope.home' ? 'simulator' : getItem.call(this, key);
+	};
 }`
 
 // Size is that of the window in CSS pixels; a browser's zoom says how many pixels of the screen make one of them.

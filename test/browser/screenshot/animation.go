@@ -8,15 +8,34 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// animation follows a kubectl command, and saves frames into a folder until the pod runs. It hurries once the
-// command's own write has been stored.
+// animation plays the first screen's partition, and saves frames into a folder at twice the visitor's pace.
 func animation(dir string) state {
-	return state{setting: drive.Setting{Size: drive.Size{W: 1366, H: 720}, ReducedMotion: true}, do: func(p *drive.Page) {
-		p.ClickText("#welcome button", "Follow a kubectl command")
-		p.See("#scene", "--replicas=4")
-		for i := 0; i < 300 && !p.Sees("#story", "4 of 4 pods"); i++ {
-			p.Picture(filepath.Join(dir, fmt.Sprintf("%03d.png", i)))
-			p.Advance(time.Duration(100*(1+i/70)) * time.Millisecond)
+	const frameTime = 200 * time.Millisecond
+	const framesToRead = 20
+	setting := drive.Setting{Size: drive.Size{W: 1280, H: 650}, FirstVisit: true}
+
+	return state{setting: setting, do: func(p *drive.Page) {
+		frames := 0
+		film := func() {
+			p.Picture(filepath.Join(dir, fmt.Sprintf("%03d.png", frames)))
+			p.Advance(frameTime)
+			frames++
 		}
+		hold := func() {
+			for range framesToRead {
+				film()
+			}
+		}
+
+		hold()
+		for _, label := range []string{"Split the network", "Heal the network"} {
+			p.ClickText(".fs-buttons button", label)
+			p.See("[data-do=next]", "")
+			for !p.Sees("[data-do=replay]", "") {
+				film()
+			}
+			hold()
+		}
+		hold()
 	}}
 }

@@ -69,7 +69,8 @@ func take(browser *drive.Browser, site, out string, s state) (err error) {
 	var r reporter
 	defer r.close(&err)
 	p := browser.Open(&r, site+s.link, s.setting)
-	p.Wait("the page to work", `document.querySelector('#app[data-state=ready], .tool-page, .course')`)
+	p.Wait("the page to work",
+		`document.querySelector('#app[data-state=ready], .first-screen[data-live], .tool-page, .course')`)
 	if m := instant.FindStringSubmatch(s.link); m != nil {
 		micros, _ := strconv.Atoi(m[1]) // digits
 		p.Wait("the moment of the link", fmt.Sprintf(`document.querySelector('#transport .time').textContent === '%.3f s' &&

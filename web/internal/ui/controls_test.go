@@ -26,7 +26,7 @@ func TestMenusAndTabs(t *testing.T) {
 	tabs := header.NewTabs()
 	v.reads("tabs", tabs.List(), tabs.Overflow(), tabs.Toggles())
 	v.reads("tabs on a phone", tabs.Menu(true))
-	v.reads("welcome", header.Welcome("drills/"))
+	v.reads("welcome", header.Welcome())
 	v.reads("panes", lessons.PaneTabs(action.AlertPane, true))
 	for _, hosts := range []string{"", "empty", "kubeadm"} {
 		v.glances("commands with hosts="+hosts, lessons.CommandList(hosts, "n2"))

@@ -25,7 +25,7 @@ func buttonsOf(w *world.World, isOver bool) []firstscreen.Button {
 	if crashed := down(w); crashed.Len() == 1 {
 		split.Note = tr.T("restarts %v first", crashed)
 	} else if crashed != 0 {
-		split.Note = tr.T("restarts them first")
+		split.Note = tr.T("repairs first")
 	}
 
 	switch {

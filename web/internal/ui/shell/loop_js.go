@@ -93,7 +93,7 @@ func (l *loop) tick(now float64) {
 	}
 }
 
-// resting reports whether to skip an animation frame. The first screen may be left running for long, so it makes do
+// resting reports whether to skip an animation frame. The example may be left running for long, so it makes do
 // with 30 a second.
 func (l *loop) resting(now float64) bool {
 	const minTickGap = 28 // ms; at 60 Hz, this lets every second animation frame through
