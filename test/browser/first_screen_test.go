@@ -122,8 +122,10 @@ func TestAllControlsOpenTheSameRunAndAreRemembered(t *testing.T) {
 func TestTheTourIsOfferedWithTheControls(t *testing.T) {
 	t.Parallel()
 	s := firstVisit(t, site.URL, drive.Setting{})
+	s.experiment("crash")
 	s.Click("[data-do=controls]")
 	s.ClickText("#welcome button", "Take the guided tour")
+	s.See("#health", "3 of 3")
 	s.See("#panel", "Write a value and follow it")
 	s.Gone("#welcome", "")
 }

@@ -63,7 +63,8 @@ func isSettled(w *world.World) bool {
 			return m.Up() && m.Node().Role() != raft.PreCandidate
 		})
 	}
-	if !status.Of(w).CanWrite() {
+	isOnItsWay := func(f world.Flight) bool { return f.Due >= 0 } // The simulator would open with it frozen there.
+	if !status.Of(w).CanWrite() || slices.ContainsFunc(w.InFlight(), isOnItsWay) {
 		return false
 	}
 

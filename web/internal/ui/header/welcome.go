@@ -11,7 +11,7 @@ import (
 func Welcome() []h.Node {
 	return h.List(
 		h.El("div", h.El("h2", tr.T("New to these controls?")),
-			h.El("p", tr.T("This is the same cluster, with everything that you can do to it."))),
+			h.El("p", tr.T("A short tour shows you how to use them, on a new cluster."))),
 		h.Button(action.Tour, h.Class("way"), tr.T("Take the guided tour")),
 		widget.Close(action.CloseWelcome, tr.T("Close the introduction")))
 }

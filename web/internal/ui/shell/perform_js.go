@@ -240,14 +240,17 @@ func (s *Shell) openHelp() {
 }
 
 func (s *Shell) openTour() {
-	s.welcome = false
 	s.env.El("dlg-help").Close()
 	if s.course.Drawer.IsOpen() {
 		s.course.Drawer.Close()
 	}
-	if run := s.env.Frame.Run; run.Example { // The tour begins before the first election.
+	if s.welcome { // The experiments may have left members down. Back returns to their run.
+		s.keeper.ExpectNewRun()
+	}
+	if run := s.env.Frame.Run; run.Example || s.welcome { // The tour begins before the first election.
 		s.ask(wire.Action{Kind: wire.Fresh, Text: "preset=etcd version=" + run.Etcd}, wire.Action{Kind: wire.Pause})
 	}
+	s.welcome = false
 	s.sidebar.OpenTable(sidebar.Tour)
 }
 
