@@ -77,13 +77,14 @@ func TestAWriteGoesFromTheVisitorToEveryLog(t *testing.T) {
 		for _, m := range scene.Members {
 			row = append(row, string(m.Log[shownEntries-1].State))
 		}
+		slices.Sort(row) // Which disks are the fastest is a matter of chance.
 		states = append(states, strings.Join(row, " "))
 		for _, m := range scene.Messages {
 			ways = append(ways, m.From+">"+m.To+" "+m.Label)
 		}
 	}
 
-	wantStates := []string{"absent absent absent", "writing on-its-way on-its-way", "on-disk on-disk writing"}
+	wantStates := []string{"absent absent absent", "on-its-way on-its-way writing", "on-disk on-disk writing"}
 	if !slices.Equal(states[:3], wantStates) || states[len(states)-1] != "committed committed committed" {
 		t.Errorf("the write's entry goes through %q", states)
 	}
