@@ -51,7 +51,7 @@ func TestALinkPlaysTheRun(t *testing.T) {
 
 	const played = `document.querySelector('#transport [data-a=toggle]')?.textContent.includes('Pause') &&
 		parseFloat(document.querySelector('#transport .time').textContent) < 0.2 &&
-		document.querySelector('#tl-marks')?.innerHTML.includes('/mine')`
+		document.querySelector('#tl-marks .command') !== null`
 	other := chromium.Open(t, link, drive.Setting{})
 	other.Wait("the run to play from its start", played)
 	other.See(".run-state .pill", "This link replays exactly")

@@ -11,7 +11,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
-	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -22,6 +21,9 @@ const (
 	bandHeight = 8.0
 	ticksAt    = 46.0
 )
+
+// minTickGap is the least distance between two ticks, in pixels.
+const minTickGap = 56
 
 var labelFont = textsize.Font{Size: 12}
 
@@ -34,14 +36,13 @@ func Draw(f *wire.Frame, s Scale) []h.Node {
 			spans.Add(band(from, max(1, to-from-1), fill(span)))
 		}
 	}
-	outages := joined(t.Outages)
-	for _, o := range outages {
+	for _, o := range joined(t.Outages) {
 		if from, to := max(0, s.X(o.From)), min(s.Width, s.X(o.To)); to > from {
 			spans.Add(band(from, max(1, to-from-1), outageColor))
 		}
 	}
-	spans.Add(partitions(t.Marks, s))
-	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s, outages...)),
+	spans.Add(partitions(t.Marks, t.End, s))
+	return h.List(spans, h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s)),
 		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(named(events(t), f.Names), s)), forks(f, s))
 }
 
@@ -58,8 +59,8 @@ func joined(outages []wire.Outage) (list []wire.Outage) {
 }
 
 // partitions draws a dashed line along the band while the network is split, which can be long after writes resume.
-func partitions(all []wire.Mark, s Scale) h.Node {
-	path, end := "", s.Width
+func partitions(all []wire.Mark, runEnd int64, s Scale) h.Node {
+	path, end := "", min(s.X(runEnd), s.Width)
 	for i := len(all) - 1; i >= 0; i-- {
 		m := &all[i]
 		split := m.Kind == mark.Split && strings.HasPrefix(cmp.Or(m.English, m.Text), "split")
@@ -98,69 +99,22 @@ func label(x, y float64, words string) h.Node {
 	return h.El("text", h.Attr("x", h.Px(x)), h.Attr("y", h.Px(y)), words)
 }
 
-// writes returns a dot for each write, as far as they can be told apart.
-func writes(instants []int64, s Scale) h.Node {
-	var path strings.Builder
-	last := math.Inf(-1)
-	for _, at := range instants {
-		if x := s.X(at); s.Shows(at) && x-last >= 5 {
-			path.WriteString("M" + h.Px(x) + " " + h.Px(bandTop+bandHeight/2) + "h0")
-			last = x
-		}
-	}
-	return h.El("path", h.Key("writes"), h.Class("writes"), h.Attr("d", path.String()))
-}
+// ticks marks round instants at equal intervals, and labels each of them.
+func ticks(s Scale) (nodes []h.Node) {
+	const minLabelGap = 12 // pixels
 
-// ticks labels round instants on a linear scale, and otherwise those at which the scale changes.
-// Short ticks at equal intervals show where time is compressed. An outage that has room is named.
-func ticks(s Scale, outages ...wire.Outage) (nodes []h.Node) {
-	var instants []int64
-	step := second / 10
-	if s.To-s.From < second {
-		step = second / 1000
+	// A label at either end is moved inward, so it takes up to its whole width on one side of its tick.
+	step := s.tickStep(minTickGap)
+	for s.X(s.From+step) < 1.5*labelFont.Width(tickLabel(s.To/step*step, step))+minLabelGap && step < s.To-s.From {
+		step = s.tickStep(s.X(s.From+step) + 1)
 	}
-	if len(s.knots) > 2 {
-		for _, k := range s.knots {
-			if k.at < s.To || s.Width >= 300 { // On a phone, the end's label would seem to be the playhead's.
-				instants = append(instants, k.at)
-			}
-		}
-	} else {
-		step = s.tickStep(90)
-		for at := (s.From + step - 1) / step * step; at <= s.To; at += step {
-			instants = append(instants, at)
-		}
-	}
-	lines, free, previous := "", 0.0, ""
-	if len(s.knots) > 2 {
-		even := Scale{Window: s.Window, knots: []knot{{s.From, 0}, {s.To, max(s.Width, 1)}}}
-		for at, every := s.From, even.tickStep(14); at <= s.To; at += every {
-			lines += vertical(s.X(at), bandTop+bandHeight+1, bandTop+bandHeight+3)
-		}
-	}
-	var taken []scene.Rect
-	for _, at := range instants {
+
+	lines := ""
+	for at := (s.From + step - 1) / step * step; at <= s.To; at += step {
 		x, words := s.X(at), tickLabel(at, step)
 		width := labelFont.Width(words)
-		left, least := min(max(0, x-width/2), s.Width-width), free
-		if slices.ContainsFunc(outages, func(o wire.Outage) bool { return o.To == at }) && free-8 <= min(x, s.Width-width) {
-			left, least = max(left, free-8), 0 // Without its end, a short outage on a stretched scale would look long.
-		}
-		if left >= least && words != previous {
-			lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
-			nodes, free, previous = append(nodes, label(left, ticksAt, words)), left+width+14, words
-			taken = append(taken, scene.Rect{X: left - 4, W: width + 8, H: 1})
-		}
-	}
-	for _, o := range outages { // The scale is uneven, so a band's width does not tell how long it lasted.
-		from, to, lasted := max(s.X(o.From), 0), min(s.X(o.To), s.Width), tr.Span(o.To-o.From)
-		for _, words := range []string{tr.T("no writes for %s", lasted), tr.T("outage of %s", lasted)} {
-			width := labelFont.Width(words)
-			box := scene.Rect{X: min((from+to-width)/2, s.Width-width), W: width, H: 1}
-			if to-from > width*0.6 && box.X >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {
-				nodes, taken = append(nodes, h.El("g", h.Class("fault"), label(box.X, ticksAt, words))), append(taken, box)
-			}
-		}
+		lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
+		nodes = append(nodes, label(min(max(0, x-width/2), s.Width-width), ticksAt, words))
 	}
 	return append(nodes, h.El("path", h.Attr("d", lines)))
 }

@@ -1,14 +1,12 @@
 package timeline
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -26,33 +24,39 @@ func events(t *wire.Timeline) []wire.Mark {
 	return all
 }
 
-// markClass orders the kinds of events by how much they deserve a label.
-func markClass(kind mark.Kind) (class string, rank int) {
+// rank says how much an event deserves a label.
+type rank int
+
+const (
+	unlabeled rank = iota // Requests and loads are so many that their labels would crowd out the faults.
+	election
+	fault // or its repair
+	violation
+)
+
+func markClass(kind mark.Kind) (string, rank) {
 	switch kind {
 	case mark.Violation:
-		return "fault", 3
+		return "fault", violation
 	case mark.Crash, mark.Split, mark.Fault, mark.Pause:
-		return "fault", 2
+		return "fault", fault
 	case mark.Heal, mark.Restart, mark.Resume:
-		return "command", 2
+		return "command", fault
 	case mark.Election:
-		return "election", 0
+		return "election", election
 	}
-	return "command", 1
+	return "command", unlabeled
 }
 
 // flag stands for the events that are too close to draw apart.
 type flag struct {
 	x      float64
 	class  string
-	rank   int
-	chief  string   // the label of the most important event
-	labels []string // of all of them, without repeats
-	load   string   // of the last one that sets the load
+	rank   rank
+	labels []string // of the events of that rank, without repeats
 
-	text  string // what fits, if anything does
-	left  float64
-	above bool
+	text string // what fits, if anything does
+	left float64
 }
 
 func flagsOf(all []wire.Mark, s Scale) (flags []flag) {
@@ -65,61 +69,55 @@ func flagsOf(all []wire.Mark, s Scale) (flags []flag) {
 		if x := s.X(m.At); len(flags) == 0 || x-flags[len(flags)-1].x >= apart {
 			flags = append(flags, flag{x: x})
 		}
+
 		f := &flags[len(flags)-1]
-		if class, rank := markClass(m.Kind); rank >= f.rank {
-			f.class, f.rank, f.chief = class, rank, m.Label
+		class, rank := markClass(m.Kind)
+		if rank < f.rank {
+			continue
 		}
-		if strings.HasPrefix(cmp.Or(m.English, m.Text), "load ") {
-			f.load = m.Label
+		if rank > f.rank {
+			f.labels = nil
 		}
-		if !slices.Contains(f.labels, m.Label) {
+		f.class, f.rank = class, rank
+		if rank != unlabeled && !slices.Contains(f.labels, m.Label) {
 			f.labels = append(f.labels, m.Label)
 		}
 	}
 	return flags
 }
 
+// wordings returns the flag's possible labels, the best first.
 func (f *flag) wordings() []string {
-	const listedMost = 3
-	all, more := strings.Join(f.labels, ", "), len(f.labels)-1
-	brief := tr.N(more, "%s and %d more event", "%s and %d more events", f.chief, more)
-	switch {
-	case len(f.labels) == 1:
-		return f.labels
-	case len(f.labels) > listedMost:
-		return []string{brief, f.chief + ", …"}
+	const maxListed = 2
+	newest := f.labels[len(f.labels)-1]
+	if len(f.labels) > maxListed {
+		return []string{newest}
 	}
-	return []string{all, brief, f.chief + ", …"}
+	return []string{strings.Join(f.labels, ", "), newest}
 }
 
 // placeLabels gives room to the most important and the newest events first.
 func placeLabels(flags []flag, width float64) {
 	var taken []scene.Rect
-	hidesLoad := func(f flag) bool { return !strings.Contains(f.text, f.load) }
-	for rank := 3; rank >= 0; rank-- {
-		for i := len(flags) - 1; i >= 0; i-- {
-			// A load would seem to be still running if the one that replaced it had no label.
-			if f := &flags[i]; f.rank == rank && (rank > 1 || f.load == "" || !slices.ContainsFunc(flags[i+1:], hidesLoad)) {
-				taken = f.place(taken, width)
+	for rank := violation; rank > unlabeled; rank-- {
+		for i := range slices.Backward(flags) {
+			if flags[i].rank == rank {
+				taken = flags[i].place(taken, width)
 			}
 		}
 	}
 }
 
-// place puts the label to the right of the flag, or to the left at the end of the timeline, or above it if neither
-// side is wide enough. It returns the room that is taken then.
+// place centers the label above the flag, as far as the ends of the timeline allow. It returns the room that is taken
+// then.
 func (f *flag) place(taken []scene.Rect, width float64) []scene.Rect {
+	const gap = 12 // pixels between two labels
 	for _, words := range f.wordings() {
-		box := scene.Rect{X: f.x, W: labelFont.Width(words) + 11, H: 1}
-		if box.X+box.W > width+6 {
-			box.X -= box.W
-		}
-		above := box.X < 0
-		if above {
-			box.X = min(max(f.x-box.W/2, 0), width+6-box.W)
-		}
-		if box.X >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {
-			f.text, f.left, f.above = words, box.X+5, above
+		length := labelFont.Width(words)
+		left := min(max(f.x-length/2, 0), width-length)
+		box := scene.Rect{X: left, W: length + gap, H: 1}
+		if left >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {
+			f.text, f.left = words, left
 			return append(taken, box)
 		}
 	}
@@ -143,14 +141,12 @@ func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
 	flags := flagsOf(all, s)
 	placeLabels(flags, s.Width)
 	for _, f := range flags {
-		group, top := h.El("g", h.Class(f.class)), bandTop-3
+		group, top := h.El("g", h.Class(f.class)), bandTop
 		if f.text != "" {
 			group.Add(label(f.left, labelsAt, f.text))
-			if !f.above {
-				top = 3
-			}
+			top = labelsAt + 3
 		}
-		group.Add(h.El("path", h.Attr("d", vertical(f.x, top, bandTop+bandHeight+3))))
+		group.Add(h.El("path", h.Attr("d", vertical(f.x, top, bandTop+bandHeight))))
 		nodes = append(nodes, group)
 	}
 	return nodes

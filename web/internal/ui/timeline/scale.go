@@ -2,9 +2,6 @@
 package timeline
 
 import (
-	"math"
-	"sort"
-
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
@@ -16,74 +13,48 @@ const second = int64(sim.Second)
 // Window is the stretch of a run that the timeline shows, in µs. The zero value shows the whole run.
 type Window struct{ From, To int64 }
 
-// Scale maps instants to positions. A zoomed scale is linear. That of the whole run is linear only from one event to
-// the next, and shortens long waits.
+// Scale maps instants to positions, in proportion to time.
 type Scale struct {
 	Window
 	Width float64 // in pixels
 	whole int64   // the end of the window that shows everything
-	knots []knot  // from one end to the other
 }
 
-type knot struct {
-	at int64
-	x  float64
-}
+const shortestWindow = second / 1000
 
-const (
-	shortestWhole  = second / 4
-	shortestWindow = second / 1000
-)
+// wholeLengths are the lengths of the window that shows everything, in seconds. They are far apart, because everything
+// on the timeline moves when the run outgrows one.
+var wholeLengths = [...]int64{2, 10, 30, 60, 180, 600, 1800, 3600}
 
-// NewScale lays out a run as far as it has been simulated. The whole window grows in steps, so that the timeline
-// doesn't shift in every frame.
-func NewScale(t *wire.Timeline, shown Window, width float64) Scale {
-	s := Scale{Window: shown, Width: width, knots: []knot{{}}}
-	extend := func(to int64) {
-		const brief = 200_000.0 // µs; shorter stretches are about proportional
-		if last := s.knots[len(s.knots)-1]; to > last.at {
-			s.knots = append(s.knots, knot{to, last.x + math.Log1p(float64(to-last.at)/brief)})
+// wholeLength returns the first length that has room for a run. Beyond the table, the lengths double.
+func wholeLength(end int64) int64 {
+	var length int64
+	for _, seconds := range wholeLengths {
+		length = seconds * second
+		if length >= end {
+			return length
 		}
 	}
-	for _, m := range events(t) {
-		extend(m.At)
+	for length < end {
+		length *= 2
 	}
+	return length
+}
 
-	last := s.knots[len(s.knots)-1].at
-	rest := max(shortestWhole, min(last, 2*second))
-	for rest < (t.End-last)*21/20 { // This leaves at least 5% to spare.
-		rest += rest / 2
-	}
-	s.whole = last + rest
-	if shown.From < shown.To && shown.From < s.whole {
-		s.knots = []knot{{shown.From, 0}, {shown.To, width}}
-		return s
-	}
-	extend(s.whole)
-	s.Window = Window{0, s.whole}
-	for i := range s.knots {
-		s.knots[i].x *= max(width, 1) / s.knots[len(s.knots)-1].x
+// NewScale lays out a run as far as it has been simulated.
+func NewScale(t *wire.Timeline, shown Window, width float64) Scale {
+	s := Scale{Window: shown, Width: width, whole: wholeLength(t.End)}
+	if shown.From >= shown.To || shown.From >= s.whole {
+		s.Window = Window{0, s.whole}
 	}
 	return s
 }
 
-// stretch returns the first two neighboring knots of which the second is past something, or else the last two.
-func (s Scale) stretch(past func(knot) bool) (a, b knot) {
-	i := sort.Search(len(s.knots)-2, func(i int) bool { return past(s.knots[i+1]) })
-	return s.knots[i], s.knots[i+1]
-}
-
 // X returns the position of an instant. It may be outside the timeline.
-func (s Scale) X(at int64) float64 {
-	a, b := s.stretch(func(k knot) bool { return k.at > at })
-	return a.x + (b.x-a.x)*float64(at-a.at)/float64(b.at-a.at)
-}
+func (s Scale) X(at int64) float64 { return s.Width * float64(at-s.From) / float64(s.To-s.From) }
 
 // At returns the instant at a position.
-func (s Scale) At(x float64) int64 {
-	a, b := s.stretch(func(k knot) bool { return k.x > x })
-	return a.at + int64((x-a.x)/(b.x-a.x)*float64(b.at-a.at))
-}
+func (s Scale) At(x float64) int64 { return s.From + int64(x/max(s.Width, 1)*float64(s.To-s.From)) }
 
 // Shows reports whether an instant is in the window.
 func (s Scale) Shows(at int64) bool { return s.From <= at && at <= s.To }
@@ -119,7 +90,7 @@ func (s Scale) tickStep(pixels float64) int64 {
 			}
 		}
 	}
-	for _, seconds := range [...]int64{10, 30, 60, 120, 300, 600, 1800} {
+	for _, seconds := range [...]int64{10, 15, 30, 60, 120, 300, 600, 1800} {
 		if seconds*second >= least {
 			return seconds * second
 		}

@@ -3,6 +3,8 @@ package timeline
 import (
 	"math"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -67,24 +69,66 @@ func TestTheBandFollowsThePlayhead(t *testing.T) {
 	}
 }
 
-func TestIdleTimeLeavesRoomForEvents(t *testing.T) {
-	line := &wire.Timeline{End: 3600 * oneSecond, Marks: []wire.Mark{{At: 600 * oneSecond, Label: "n1 crashed"},
-		{At: 601_500_000, Label: "n2 elected"}}}
-	s := NewScale(line, Window{}, 900)
-	if drawn := h.HTML(marks(line.Marks, s)); !strings.Contains(drawn, "n1 crashed") ||
-		!strings.Contains(drawn, "n2 elected") {
-		t.Errorf("an hour of idle time has pushed out a label: %s", drawn)
+func TestEventsDoNotBendTheScale(t *testing.T) {
+	line := &wire.Timeline{End: 50 * oneSecond, Marks: []wire.Mark{{At: oneSecond}, {At: 40 * oneSecond}}}
+	s := NewScale(line, Window{}, 600)
+	for at := int64(0); at <= 60; at++ {
+		if x := s.X(at * oneSecond); math.Abs(x-float64(10*at)) > 0.01 {
+			t.Fatalf("%d s is at %.1f px", at, x)
+		}
 	}
-	for at := int64(1); at < line.End; at += at/100 + 1 {
-		if back := s.At(s.X(at)); back < at-1 || back > at+1 {
-			t.Fatalf("%d µs comes back as %d", at, back)
+}
+
+var labels = regexp.MustCompile(`<text x="([\d.]+)"[^>]*>([^<]+)</text>`)
+
+func TestLabelsSeldomChangeAsTimePasses(t *testing.T) {
+	line := wire.Timeline{Marks: []wire.Mark{{At: oneSecond / 4, Kind: mark.Election, Label: "n1 elected"},
+		{At: oneSecond, Kind: mark.Crash, Label: "n1 crashed"}}}
+	changes, before := 0, ""
+	for line.End = oneSecond; line.End <= 600*oneSecond; line.End += oneSecond / 2 {
+		line.Outages = []wire.Outage{{From: oneSecond, To: line.End}}
+		drawn := h.HTML(Draw(&wire.Frame{Timeline: line}, NewScale(&line, Window{}, 500)))
+		if now := strings.Join(labels.FindAllString(drawn, -1), ""); now != before {
+			changes++
+			before = now
+		}
+	}
+	if changes > 6 {
+		t.Errorf("the labels were drawn in %d ways in ten minutes", changes)
+	}
+}
+
+func TestTicksAreRoundAndDoNotOverlap(t *testing.T) {
+	var shown []string
+	for _, m := range labels.FindAllStringSubmatch(h.HTML(ticks(NewScale(&wire.Timeline{End: 11_567_000}, Window{},
+		450))), -1) {
+		shown = append(shown, m[2])
+	}
+	if got := strings.Join(shown, ", "); got != "0 s, 5 s, 10 s, 15 s, 20 s, 25 s, 30 s" {
+		t.Errorf("the ticks are %s", got)
+	}
+
+	for end := int64(oneSecond); end < 200_000*oneSecond; end *= 2 {
+		for width := 100.0; width < 1000; width += 30 {
+			whole := NewScale(&wire.Timeline{End: end}, Window{}, width)
+			for _, s := range []Scale{whole, NewScale(&wire.Timeline{End: end}, whole.Span(end/2, end/100), width)} {
+				free := 0.0
+				for _, m := range labels.FindAllStringSubmatch(h.HTML(ticks(s)), -1) {
+					left, _ := strconv.ParseFloat(m[1], 64)
+					if left < free {
+						t.Fatalf("in %+v, %s overlaps the label before it", s, m[2])
+					}
+					free = left + labelFont.Width(m[2])
+				}
+			}
 		}
 	}
 }
 
 func TestSimultaneousEventsAndAlarmsAreNamed(t *testing.T) {
 	line := wire.Timeline{End: 9 * oneSecond,
-		Marks:   []wire.Mark{{At: oneSecond, Label: "n1 crashed"}, {At: oneSecond, Label: "n2 crashed"}},
+		Marks: []wire.Mark{{At: oneSecond, Kind: mark.Crash, Label: "n1 crashed"},
+			{At: oneSecond, Kind: mark.Crash, Label: "n2 crashed"}},
 		Outages: []wire.Outage{{From: 8 * oneSecond, To: 9 * oneSecond, Why: "NOSPACE alarm", Alarm: true}}}
 	drawn := h.HTML(Draw(&wire.Frame{Timeline: line}, NewScale(&line, Window{}, 900)))
 	for _, want := range []string{"n1 crashed, n2 crashed", "NOSPACE alarm", outageColor} {
@@ -94,15 +138,18 @@ func TestSimultaneousEventsAndAlarmsAreNamed(t *testing.T) {
 	}
 }
 
-func TestANarrowTimelineNamesTheFaultAndNoOutdatedLoad(t *testing.T) {
+func TestAFaultIsNamedInFullAndRequestsAreNot(t *testing.T) {
 	line := &wire.Timeline{End: 10 * oneSecond, Marks: []wire.Mark{
 		{At: 0, Kind: mark.Command, Text: "load 1/s", Label: "1/s"},
 		{At: 5 * oneSecond, Kind: mark.Command, Text: "load 500/s", Label: "load of 500/s"},
 		{At: 5 * oneSecond, Kind: mark.Command, Label: "write to a key with a very long name"},
 		{At: 5 * oneSecond, Kind: mark.Fault, Label: "slow disk on n2"}}}
 	for width := 130.0; width < 900; width += 10 {
-		drawn := h.HTML(marks(line.Marks, NewScale(line, Window{}, width)))
-		if !strings.Contains(drawn, "slow disk") || strings.Contains(drawn, "1/s") && !strings.Contains(drawn, "500/s") {
+		var drawn []string
+		for _, m := range labels.FindAllStringSubmatch(h.HTML(marks(line.Marks, NewScale(line, Window{}, width))), -1) {
+			drawn = append(drawn, m[2])
+		}
+		if !slices.Equal(drawn, []string{"slow disk on n2"}) {
 			t.Errorf("at %v px: %s", width, drawn)
 		}
 	}
@@ -112,35 +159,9 @@ func TestAPartitionIsMarkedUntilItHeals(t *testing.T) {
 	all := []wire.Mark{{At: oneSecond, Kind: mark.Split, Text: "split n1 | n2,n3"},
 		{At: 2 * oneSecond, Kind: mark.Election}, {At: 4 * oneSecond, Kind: mark.Heal, Text: "heal"}}
 	s := NewScale(&wire.Timeline{End: 9 * oneSecond}, Window{}, 900)
-	for n, end := range map[int]float64{2: 900, 3: s.X(4 * oneSecond)} {
-		if drawn := h.HTML(h.List(partitions(all[:n], s))); !strings.Contains(drawn, "H"+h.Px(end)+`"`) {
+	for n, end := range map[int]float64{2: s.X(9 * oneSecond), 3: s.X(4 * oneSecond)} {
+		if drawn := h.HTML(h.List(partitions(all[:n], 9*oneSecond, s))); !strings.Contains(drawn, "H"+h.Px(end)+`"`) {
 			t.Errorf("the line does not end at %v: %s", end, drawn)
 		}
-	}
-}
-
-func TestANarrowTimelineSaysWhenAnOutageEnded(t *testing.T) {
-	line := wire.Timeline{End: 16 * oneSecond, Outages: []wire.Outage{{From: 5 * oneSecond, To: 6 * oneSecond}},
-		Marks: []wire.Mark{{At: oneSecond}, {At: 5 * oneSecond}, {At: 6 * oneSecond}}}
-	for width := 170.0; width < 400; width += 10 {
-		if drawn := h.HTML(h.List(ticks(NewScale(&line, Window{}, width), line.Outages...))); !strings.Contains(drawn, ">6") {
-			t.Errorf("at %v px: %s", width, drawn)
-		}
-	}
-}
-
-func TestAnOutageSaysHowLongItLastedInAll(t *testing.T) {
-	line := wire.Timeline{End: 9 * oneSecond, Marks: []wire.Mark{{At: oneSecond}},
-		Outages: []wire.Outage{{From: oneSecond, To: 2 * oneSecond}, {From: 2 * oneSecond, To: 9 * oneSecond}}}
-	drawn := h.HTML(Draw(&wire.Frame{Timeline: line}, NewScale(&line, Window{}, 900)))
-	if !strings.Contains(drawn, "no writes for 8.0 s") {
-		t.Error(drawn)
-	}
-}
-
-func TestAShortRunIsLabeledInMilliseconds(t *testing.T) {
-	s := Scale{Window: Window{To: 250_000}, Width: 900, knots: []knot{{0, 0}, {163_000, 400}, {250_000, 900}}}
-	if labels := h.HTML(ticks(s)); !strings.Contains(labels, ">0.163 s<") {
-		t.Errorf("an event at 163 ms is labeled %s", labels)
 	}
 }
