@@ -219,6 +219,8 @@ func (s *Shell) escape() {
 		s.forms.Close()
 	case s.env.El("console").Contains(focused):
 		s.console.Leave()
+	case s.console.ShowsAnswer():
+		s.console.CloseAnswer()
 	case s.env.El("side").Contains(focused) && !s.sidebar.ShowsCard():
 		s.sidebar.CloseAll()
 	default:
