@@ -31,6 +31,7 @@ func TestAQuestionAndTheConsoleLeaveRoomForThePicture(t *testing.T) {
 	t.Parallel()
 	teacher, _ := openClassWith(t, open(t, three, shortLaptop))
 	teacher.enter("help")
+	teacher.ClickText("#reply button", "Open the console")
 	teacher.See("#lines", "help")
 	teacher.asks("What does n1 return?", "The old value", "The new value")
 	teacher.See(".class .options", "The old value")

@@ -55,12 +55,15 @@ func TestTxnIsTyped(t *testing.T) {
 	s.untilSaid(`"version":2`)
 }
 
-// TestConsoleOpensForTables asks for a table: the console makes room for it without covering the picture, says how much
-// is hidden at the right, and grows by the arrows. Esc closes it, / goes back to it, Ctrl+R finds the line again.
-func TestConsoleOpensForTables(t *testing.T) {
+// TestConsoleOpensOnRequest opens the console for a table. It makes room without covering the picture, says how much is
+// hidden at the right, and grows by the arrows. Esc closes it, / goes back to it, Ctrl+R finds the line again.
+func TestConsoleOpensOnRequest(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.enter("endpoint status --cluster -w table")
+	s.See("#reply", "ENDPOINT")
+	s.ClickText("#reply button", "Open the console")
+	s.Gone("#reply", "")
 	s.See("#lines", "ENDPOINT")
 	s.See("#wider", "more characters")
 	const height = `document.getElementById('lines').offsetHeight`
@@ -87,11 +90,54 @@ func TestButtonsLeaveTheConsoleClosed(t *testing.T) {
 	s.Type("#op-key", "/pods/pod1")
 	s.submit()
 	s.See("#last", "/pods/pod1")
-	if !drive.Eval[bool](s.Page, `document.getElementById('lines').hidden`) {
+	if s.Sees("#lines, #reply", "") {
 		t.Error("a button has opened the console")
 	}
-	s.enter("get /pods/pod1")
-	s.Wait("the console to open for what is typed", `!document.getElementById('lines').hidden`)
+}
+
+func TestAnAnswerLeavesThePictureItsSize(t *testing.T) {
+	t.Parallel()
+	for _, setting := range laptopTabletAndPhone {
+		s := open(t, settledRun, setting)
+		s.enter("put image v2") // A phone has to show the prompt first.
+		s.See("#last", "OK")
+		s.Settle()
+		before := s.rect("#canvas")
+		for _, step := range [][2]string{{"get image", "v2"}, {"endpoint status --cluster -w table", "RAFT TERM"},
+			{"help", "crash"}, {"put image v3 --lease 1234 --endpoint n1 --no-such-flag-as-this-one", "no-such-flag"}} {
+			s.enter(step[0])
+			s.See("#reply-lines div:not(.in)", step[1])
+			s.Settle()
+			if after := s.rect("#canvas"); after != before {
+				t.Errorf("%+v: %s changes the picture from %v to %v", setting, step[0], before, after)
+			}
+			if drive.Eval[bool](s.Page, `((e) => e.scrollWidth > e.clientWidth)(document.getElementById('reply-lines'))`) {
+				t.Errorf("%+v: the answer to %s is cut off at the right", setting, step[0])
+			}
+		}
+		if card, failure := s.rect("#reply-lines"), s.rect("#reply .err"); failure.Y+failure.H > card.Y+card.H {
+			t.Errorf("%+v: the error at %v is outside its card at %v", setting, failure, card)
+		}
+		s.Click("#reply-close")
+		s.Gone("#reply", "")
+	}
+}
+
+func TestAClosedAnswerStaysClosedWhileItsWatchGoesOn(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{})
+	s.enter("run 1s\rload 5/s --update image --client c2\rwatch image")
+	s.See("#reply", "PUT")
+	s.Click("#reply-close")
+	const lines = `document.getElementById('lines').childElementCount`
+	before := drive.Eval[int](s.Page, lines)
+	s.wants("pause")
+	s.Wait("the run to pause", "!"+playing)
+	s.ClickText("#controls button", "Play")
+	s.Wait("more events", fmt.Sprintf("%s > %d", lines, before+1))
+	if s.Sees("#reply", "") {
+		t.Error("the card has come back")
+	}
 }
 
 func TestConsoleStaysSmallWhileAWatchFloodsIt(t *testing.T) {

@@ -37,9 +37,9 @@ func TestVietnameseAndBack(t *testing.T) {
 	s.Reload()
 	s.See("#tools", "Đánh sập leader")
 	s.enter("help crash")
-	s.See("#lines", "Đánh sập một thành viên")
+	s.See("#reply", "Đánh sập một thành viên")
 	s.enter("restart n1")
-	s.See("#lines .err", "n1 đang chạy")
+	s.See("#reply .err, #last.err", "n1 đang chạy")
 
 	s.speak("en", "en")
 	s.See("#tabs", "Cluster")

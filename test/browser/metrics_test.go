@@ -20,8 +20,8 @@ func TestMetricsByMouse(t *testing.T) {
 	s.See("#panel [aria-pressed=true]", other)
 	s.See("#why h2", other+" follows")
 	s.ClickText("#panel button", "Print in Prometheus format")
-	s.See("#lines", "etcd_server_has_leader 1")
-	s.Click("#prompt [data-a=lines]")
+	s.See("#reply", "etcd_server_has_leader 1")
+	s.Click("#reply-close")
 
 	s.command("crash " + other)
 	s.untilSeen("#panel .alerts li", "etcdMembersDown")
@@ -45,5 +45,5 @@ func TestMetricsByKeyboard(t *testing.T) {
 	s.See("#panel [aria-pressed=true]", other)
 	s.tabTo("#panel [data-a='do metrics " + other + "']")
 	s.Press(kb.Enter)
-	s.See("#lines", "etcd_server_has_leader 1")
+	s.See("#reply", "etcd_server_has_leader 1")
 }

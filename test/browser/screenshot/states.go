@@ -95,7 +95,7 @@ func states() map[string]state {
 		"alarm":    {link: full, do: tab("disk")},
 		"console": {link: three + "&t=320000&panel=log", do: func(p *drive.Page) {
 			p.Type("#input", "help\r")
-			p.See("#lines", "")
+			p.See("#reply", "")
 		}},
 		"plan":      {link: planned, do: showPlan},
 		"lesson":    {link: "lessons/S1/", do: takeFirstStep},

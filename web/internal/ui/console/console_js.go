@@ -20,9 +20,11 @@ type Console struct {
 
 	env           *ui.Env
 	input, output dom.Element
+	card          dom.Element
 	history       History
 	scrollback    scrollback
-	expands       bool // a long answer to the last command opens the output
+	answer        answer
+	awaited       bool // the user wants to read the last command's output, however long it is
 	reading       bool // the user has scrolled up
 	running       bool // a command has not ended yet
 	wantsPassword bool // and waits for one
@@ -49,7 +51,9 @@ const (
 
 // New returns the console of a page.
 func New(env *ui.Env) *Console {
-	c := &Console{env: env, input: env.El("input"), output: env.El("lines"), Editor: newEditor(env)}
+	c := &Console{env: env, input: env.El("input"), output: env.El("lines"), card: env.El("reply"),
+		Editor: newEditor(env)}
+	c.listenToCard()
 	c.storing = env.NewTimer(c.store)
 	env.OnWindow("pagehide", func(dom.Event) { c.store() })
 	env.On(c.input, "keydown", c.key)
@@ -95,7 +99,7 @@ func (c *Console) Enter(line string) {
 	typed := intent.Typed(line)
 	typed.AtOnce = true
 	c.env.Perform(typed)
-	c.expands = true
+	c.awaited = true
 }
 
 // SetRunning makes the prompt say whether a command is still running, because it accepts the next one either way.
@@ -123,8 +127,11 @@ func (c *Console) showHint() {
 	c.input.SetAttribute("placeholder", hint)
 }
 
-// CommandGiven notes that the next output answers a button, and whether it should open the console if it is long.
-func (c *Console) CommandGiven(opens bool) { c.expands = opens }
+// CommandGiven notes that the next output answers a button, and whether it is the reason for pressing that button.
+func (c *Console) CommandGiven(awaited bool) {
+	c.forgetAnswer()
+	c.awaited = awaited
+}
 
 func (c *Console) key(e dom.Event) {
 	line := c.input.Field().Value()
@@ -175,8 +182,9 @@ func (c *Console) Complete(completions []string) {
 	}
 	if len(completions) > 1 {
 		c.reveal()
+		c.CommandGiven(true)
+		c.reading = false
 		c.Print([]wire.Line{{Kind: wire.LineNote, Text: strings.Join(completions, "\n")}})
-		c.showOutput(true)
 	}
 }
 
@@ -185,13 +193,16 @@ func (c *Console) Print(lines []wire.Line) {
 	if len(lines) == 0 {
 		return
 	}
-	last, opens := lines[len(lines)-1], false
+	last, urgent := lines[len(lines)-1], false
 	follows := !c.reading
 	for _, l := range lines {
 		follows = follows || l.Kind == wire.LineTyped || l.Kind == wire.LineErr
-		opens = opens || l.Kind == wire.LinePage || l.Kind == wire.LineCaution
+		urgent = urgent || l.Kind == wire.LinePage || l.Kind == wire.LineCaution
 		if l.Kind == wire.LineErr {
 			last = l
+		}
+		if l.Kind == wire.LineTyped {
+			c.hideCard()
 		}
 	}
 
@@ -199,17 +210,28 @@ func (c *Console) Print(lines []wire.Line) {
 	c.changed()
 	c.env.El("output-toggle").Show(true)
 	c.showLast(last)
-	long := (last.Excerpt != 0 || strings.Contains(last.Text, "\n")) &&
-		(c.expands && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
-	switch {
-	case !c.output.Hidden() && !follows && !opens: // Nothing moves while someone reads.
-	case opens || long || !c.output.Hidden():
-		c.showOutput(true)
-	default:
-		c.catchUp()
-		if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
-			c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
+	if !c.output.Hidden() {
+		if follows || urgent { // Otherwise nothing moves while someone reads.
+			c.showOutput(true)
 		}
+		return
+	}
+
+	c.catchUp()
+	if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
+		c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
+	}
+	wanted := urgent || last.Kind == wire.LineErr || c.awaited
+	if !wanted {
+		return
+	}
+	c.answer.add(lines)
+	long := urgent || last.Kind != wire.LineTyped && !c.fitsBesidePrompt(last)
+	switch {
+	case long && c.terminal:
+		c.showOutput(true)
+	case long || c.ShowsAnswer():
+		c.showCard(last.Kind == wire.LineErr)
 	}
 }
 
@@ -241,10 +263,7 @@ func (c *Console) catchUp() {
 func (c *Console) SaveOutput() { c.env.Save(dom.Blob(c.scrollback.log(), "text/plain"), "-log.txt") }
 
 func (c *Console) showLast(l wire.Line) {
-	short := l.Text
-	if l.Kind != wire.LineErr {
-		short = strings.ReplaceAll(short[:min(len(short), maxLastBytes)], "\n", " · ")
-	}
+	short := strings.ReplaceAll(l.Text[:min(len(l.Text), maxLastBytes)], "\n", " · ")
 	c.env.SetText("last", short)
 	c.env.El("last").SetClass("last " + l.Kind.String())
 }
@@ -264,8 +283,11 @@ func (c *Console) Reset() {
 	c.showOutput(false)
 }
 
-// ForgetLast clears the line beside the prompt.
-func (c *Console) ForgetLast() { c.showLast(wire.Line{}) }
+// ForgetLast clears the line beside the prompt, and closes the card.
+func (c *Console) ForgetLast() {
+	c.showLast(wire.Line{})
+	c.forgetAnswer()
+}
 
 // Focus puts the cursor in the prompt. A narrow page shows the prompt only from then on.
 func (c *Console) Focus() {
@@ -283,8 +305,9 @@ func (c *Console) TogglePrompt() {
 	}
 }
 
-// Leave closes the output and returns to the stage.
+// Leave closes the output or the card, and returns to the stage.
 func (c *Console) Leave() {
+	c.CloseAnswer()
 	c.showOutput(false)
 	c.env.SetState("prompt", "")
 	c.env.FocusStage()
@@ -298,6 +321,9 @@ func (c *Console) ToggleOutput() { c.showOutput(c.output.Hidden()) }
 
 func (c *Console) showOutput(open bool) {
 	open = open || c.docked
+	if open {
+		c.forgetAnswer()
+	}
 	c.catchUp()
 	c.reading = false
 	c.output.Show(open)

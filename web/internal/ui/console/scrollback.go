@@ -51,24 +51,29 @@ func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 	}
 
 	for _, l := range s.kept[max(first, s.to-s.lost):] {
-		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0),
-			h.If(l.Login != "", h.Attr("data-login", l.Login)))
-		if s.width > 0 && l.Kind == wire.LineOut {
-			node.With(fitted(l.Text, s.width))
-		} else {
-			node.With(l.Text)
-		}
-		if l.Excerpt != 0 {
-			node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
-				h.Button(action.Send{Kind: wire.SaveOutput, N: int64(l.Excerpt)}, h.Class("link"),
-					tr.T("Save all %s", tr.Size(int64(l.Bytes))))))
-		}
-		nodes = append(nodes, node)
+		nodes = append(nodes, lineNode(l, s.width))
 	}
 
 	dropped = min(s.lost+first, s.to) - s.from
 	s.from, s.to = s.lost+first, s.lost+len(s.kept)
 	return nodes, dropped
+}
+
+// lineNode returns a line's element. Its tables are fitted to a width in characters, unless that is 0.
+func lineNode(l wire.Line, width int) h.Node {
+	node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0),
+		h.If(l.Login != "", h.Attr("data-login", l.Login)))
+	if width > 0 && l.Kind == wire.LineOut {
+		node.With(fitted(l.Text, width))
+	} else {
+		node.With(l.Text)
+	}
+	if l.Excerpt != 0 {
+		node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
+			h.Button(action.Send{Kind: wire.SaveOutput, N: int64(l.Excerpt)}, h.Class("link"),
+				tr.T("Save all %s", tr.Size(int64(l.Bytes))))))
+	}
+	return node
 }
 
 // notice goes above the output once some of it is hidden.
