@@ -36,12 +36,52 @@ func TestTheConsoleLeavesRoomForTheStage(t *testing.T) {
 		s := open(t, settledRun, setting)
 		before := s.rect("#canvas")
 		s.enter("help")
+		s.ClickText("#reply button", "Open the console")
 		s.See("#lines", "crash")
 		s.Settle()
 		if after := s.rect("#canvas"); after.H < 0.55*before.H {
 			t.Errorf("%+v: the console shrinks the stage from %.0f to %.0f px", setting, before.H, after.H)
 		}
 	}
+}
+
+// laptopTabletAndPhone has a window for each layout of the page.
+var laptopTabletAndPhone = []drive.Setting{{Size: drive.Size{W: 1366, H: 650}}, {Size: drive.Size{W: 900, H: 700}},
+	{Phone: true, Size: drive.Size{W: 390, H: 664}}}
+
+func TestAFormLeavesThePictureItsSize(t *testing.T) {
+	t.Parallel()
+	for _, setting := range laptopTabletAndPhone {
+		s := open(t, settledRun, setting)
+		s.Settle()
+		before := s.rect("#canvas")
+		for _, button := range []string{"Write a key", "Partition"} {
+			s.ClickText("#tools button", button)
+			s.See("#sheet [type=submit]", "")
+			s.Settle()
+			if after := s.rect("#canvas"); after != before {
+				t.Errorf("%+v: %s changes the picture from %v to %v", setting, button, before, after)
+			}
+			s.Click("#sheet .close")
+		}
+	}
+}
+
+func TestTheWriteFormFollowsTheLeaderAndKeepsWhatWasEntered(t *testing.T) {
+	t.Parallel()
+	s := led(t, three)
+	leader := s.leader()
+	s.ClickText("#tools button", "Write a key")
+	s.See("#sheet .note", "Leader: "+leader)
+	s.Type("#op-key", "owner")
+	s.Gone("#op-prev", "")
+	s.ClickText("#sheet summary", "More options")
+	s.Click("#op-prev")
+
+	s.enter("crash " + leader)
+	s.See("#sheet .note", "No leader")
+	s.Wait("the form to be as it was left", `document.getElementById('op-key').value === 'owner' &&
+		document.getElementById('op-prev').checked && document.querySelector('#sheet details').open`)
 }
 
 func TestFormsAndCardsCoverNothing(t *testing.T) {

@@ -53,6 +53,11 @@ func (f *Forms) shows(form action.Form) bool {
 	return ok && request.Form == form
 }
 
+func (f *Forms) showsOperation() bool {
+	request, ok := f.open.(action.Request)
+	return ok && Verbs[request.Form] != ""
+}
+
 // Open opens a form, with a key if it is not empty.
 func (f *Forms) Open(r action.Request, key string) {
 	if verb := Verbs[r.Form]; verb != "" {
@@ -66,7 +71,6 @@ func (f *Forms) Open(r action.Request, key string) {
 			o.Revision = text.Decimal(machine.Revision(f.env.Frame))
 		}
 		f.env.Paint("sheet", nil) // What was typed last time is not part of the nodes.
-		f.env.Paint("sheet", Request(f.env.Frame, f.op))
 	}
 	f.show(r)
 }
@@ -91,11 +95,13 @@ func (f *Forms) show(a action.Action) {
 	}
 }
 
-// Paint shows the current frame in the forms that follow the run.
+// Paint shows the current frame in the open form. It leaves alone what the user has entered.
 func (f *Forms) Paint() {
 	switch frame := f.env.Frame; {
 	case f.Picking() != "":
 		f.env.Paint("sheet", Pick(frame, f.Picking()))
+	case f.showsOperation():
+		f.env.Paint("sheet", Request(frame, f.op))
 	case f.shows(action.Partition):
 		f.env.Paint("sheet", Partition(frame, f.sides, f.stage.Picture().Network != nil))
 	case f.shows(action.Load):

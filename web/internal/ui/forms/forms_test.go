@@ -50,3 +50,47 @@ func TestMembersOffersWhatCanBeAdded(t *testing.T) {
 		t.Errorf("with n4 standing by: %s", form)
 	}
 }
+
+func TestTheWriteFormNamesTheLeaderAndTheSides(t *testing.T) {
+	f := &wire.Frame{Members: []wire.Member{{Name: "n1", Role: wire.RoleLeader, Up: true},
+		{Name: "n2", Role: wire.RoleFollower, Up: true}, {Name: "n3", Role: wire.RoleDown}}}
+	shows := func(texts ...string) {
+		t.Helper()
+		form := h.HTML(Request(f, Operation{Verb: "put"}))
+		for _, text := range texts {
+			if !strings.Contains(form, ">"+text+"<") {
+				t.Errorf("%q is missing from %s", text, form)
+			}
+		}
+	}
+	shows("Leader: n1", "n1 · leader", "n2 · follower", "n3 · down")
+
+	f.Groups = [][]string{{"n1", "c1", "c2"}, {"n2", "n3"}}
+	shows("Leader: n1 · Partition: n1, c1, c2 | n2, n3",
+		"n1 · leader · minority side", "n2 · follower · majority side")
+
+	f.Members = append(f.Members, wire.Member{Name: "n4", Role: wire.RoleLearner, Up: true})
+	f.Groups = [][]string{{"n1", "n4"}, {"n2", "n3"}}
+	shows("n1 · leader · minority side", "n2 · follower · majority side")
+
+	f.Members[3].Role = wire.RoleFollower
+	shows("n1 · leader · side of n1, n4")
+}
+
+func TestRareFieldsAreFoldedUnlessTheyAreInUse(t *testing.T) {
+	f := &wire.Frame{Clients: []wire.Client{{Name: "c1"}, {Name: "c2"}}, Grants: []string{"694d"}}
+	for o, wantOpen := range map[Operation]bool{{}: false, {Client: "c1"}: false, {Client: "c2"}: true,
+		{Lease: "694d"}: true, {PrevKV: true}: true} {
+		o.Verb = "put"
+		shown, folded, _ := strings.Cut(h.HTML(Request(f, o)), "<details")
+		tag, _, _ := strings.Cut(folded, ">")
+		if strings.Contains(tag, " open") != wantOpen {
+			t.Errorf("with %+v, the tag is <details%s>", o, tag)
+		}
+		for _, id := range []string{"op-client", "op-lease", "op-prev"} {
+			if strings.Contains(shown, id) || !strings.Contains(folded, id) {
+				t.Errorf("%s is not among the folded fields", id)
+			}
+		}
+	}
+}

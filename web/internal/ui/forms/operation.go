@@ -1,5 +1,5 @@
-// Package forms has the small forms that open above the action bar: a client's request, a partition, a load, new
-// members, and the messages in flight.
+// Package forms has the small forms that the action bar opens: a client's request, a partition, a load, new members,
+// and the messages in flight.
 package forms
 
 import (
@@ -10,7 +10,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
-	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -98,9 +97,6 @@ func Request(f *wire.Frame, o Operation) []h.Node {
 		fields.Add(h.El("label", append(parts, label, widget.Input("text", h.ID("op-"+id), h.Attr("value", value),
 			h.Attr("spellcheck", "false"), h.Attr("autocapitalize", "off"), h.Attr("maxlength", "200")))...))
 	}
-	choose := func(label, id string, options ...h.Node) {
-		fields.Add(h.El("label", label, h.El("select", h.ID("op-"+id), options)))
-	}
 	switch wide := h.Class("wide"); o.Verb {
 	case "compaction":
 		input(tr.T("Up to revision"), "rev", o.Revision, wide)
@@ -122,25 +118,44 @@ func Request(f *wire.Frame, o Operation) []h.Node {
 	default:
 		input(tr.T("Key"), "key", o.Key, wide)
 	}
+	fields.Add(choice(tr.T("Member"), "endpoint", endpoints(f, o.Endpoint), h.If(o.Verb != "get", h.Class("wide"))))
+	if o.Verb == "get" {
+		fields.Add(choice(tr.T("Consistency"), "consistency", h.List(widget.Option("", tr.T("linearizable"), o.Consistency),
+			widget.Option("s", tr.T("serializable"), o.Consistency))))
+	}
+	texts := requestTexts[o.Verb]
+	return sheet(tr.Lookup(texts.title), h.El("form", h.Key(o.Verb), h.Attr("autocomplete", "off"), fields,
+		h.El("p", h.Class("note"), situation(f)), moreFields(f, o),
+		h.El("div", h.Class("row"),
+			h.If(o.takesPrefix(), widget.Check("checkbox", "--prefix", o.Prefix, h.ID("op-prefix"))),
+			submit(tr.Lookup(texts.button)))))
+}
+
+// moreFields returns the fields that few requests need. They start out open if any is in use, so that nothing hidden
+// changes the request.
+func moreFields(f *wire.Frame, o Operation) h.Node {
 	var clients []h.Node
 	for i := range f.Clients {
 		clients = append(clients, widget.Option(f.Clients[i].Name, f.Clients[i].Name, o.Client))
 	}
-	choose(tr.T("Client"), "client", clients...)
-	choose(tr.T("Member"), "endpoint", optional(tr.T("automatic"), machine.Others(f, ""), o.Endpoint)...)
+	fields := h.El("div", h.Class("fields"), choice(tr.T("Client"), "client", clients))
+	inUse := o.Client != "" && len(f.Clients) > 0 && o.Client != f.Clients[0].Name
+
 	if o.Verb == "put" && (len(f.Grants) > 0 || o.Lease != "") {
-		choose(tr.T("Lease"), "lease", optional(tr.T("none"), f.Grants, o.Lease)...)
+		fields.Add(choice(tr.T("Lease"), "lease", optional(tr.T("none"), f.Grants, o.Lease)))
+		inUse = inUse || o.Lease != ""
 	}
-	if o.Verb == "get" {
-		choose(tr.T("Consistency"), "consistency", widget.Option("", tr.T("linearizable"), o.Consistency),
-			widget.Option("s", tr.T("serializable"), o.Consistency))
+	if o.takesPrevKV() {
+		check := widget.Check("checkbox", "--prev-kv", o.PrevKV, h.ID("op-prev"))
+		check.With(h.Key("prev"))
+		fields.Add(check)
+		inUse = inUse || o.PrevKV
 	}
-	texts := requestTexts[o.Verb]
-	return sheet(tr.Lookup(texts.title), h.El("form", h.Key(o.Verb), h.Attr("autocomplete", "off"), fields,
-		h.El("div", h.Class("row"),
-			h.If(o.takesPrefix(), widget.Check("checkbox", "--prefix", o.Prefix, h.ID("op-prefix"))),
-			h.If(o.takesPrevKV(), widget.Check("checkbox", "--prev-kv", o.PrevKV, h.ID("op-prev"))),
-			submit(tr.Lookup(texts.button)))))
+	return h.El("details", h.Class("more-fields"), h.Flag("open", inUse), h.El("summary", tr.T("More options")), fields)
+}
+
+func choice(label, id string, options []h.Node, parts ...any) h.Node {
+	return h.El("label", append(parts, h.Key(id), label, h.El("select", h.ID("op-"+id), options))...)
 }
 
 // optional returns options that start with the empty one and include the chosen one.
@@ -150,9 +165,16 @@ func optional(empty string, values []string, chosen string) []h.Node {
 	}
 	options := h.List(widget.Option("", empty, chosen))
 	for _, value := range values {
-		options = append(options, widget.Option(value, value, chosen))
+		options = append(options, keyedOption(value, value, chosen))
 	}
 	return options
+}
+
+// keyedOption returns an option that stays selected when the run changes those around it.
+func keyedOption(value, label, chosen string) h.Node {
+	option := widget.Option(value, label, chosen)
+	option.With(h.Key(value))
+	return option
 }
 
 func sheet(title string, body ...any) []h.Node {
