@@ -39,8 +39,7 @@ func TestSplitByFinger(t *testing.T) {
 	s := open(t, three, drive.Setting{Phone: true})
 	s.untilLed()
 	s.pause()
-	s.Tap("#tools button", "More")
-	s.Tap("#menu [role=menuitem]", "Partition the network")
+	s.Tap("#tools button", "Partition")
 	s.Swipe(s.lineAround("n3")...)
 	s.said("split n1,n2 | n3")
 }

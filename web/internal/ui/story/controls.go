@@ -13,9 +13,10 @@ import (
 // narrowControls is how many of a view's controls a narrow page has room for. The menu takes the others.
 const narrowControls = 2
 
-// fitsNarrow reports whether a narrow page shows a control. It always shows the primary one.
+// fitsNarrow reports whether a narrow page shows a control. It always shows the primary one, and Partition, because
+// drawing a line with a finger is not something that people think of trying.
 func fitsNarrow(controls []action.Control, i int) bool {
-	if controls[i].Pinned {
+	if controls[i].Pinned || controls[i].Action == (action.Open{Form: action.Partition}) {
 		return true
 	}
 	if primary := slices.IndexFunc(controls, func(c action.Control) bool { return c.Primary }); primary >= narrowControls {

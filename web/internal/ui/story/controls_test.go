@@ -31,3 +31,10 @@ func TestANarrowMenuListsEachActionOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestANarrowPageShowsPartition(t *testing.T) {
+	controls := []action.Control{{Primary: true}, {}, {Action: action.Open{Form: action.Partition}}}
+	if !fitsNarrow(controls, 2) {
+		t.Error("Partition is only in the menu")
+	}
+}
