@@ -24,6 +24,7 @@ type Point struct {
 	At    sim.Time
 	Value int64
 	Anew  bool // the member was down since the point before
+	Gap   bool // a sample since the point before had no value, because the member was down or had nothing to measure
 }
 
 // Series is one figure of one member over time. Where the member was down there are no points.
@@ -116,7 +117,7 @@ func (m *Monitor) Series(h sim.Host, quota int64) []Series {
 		if def.gauge == etcd.DBSize {
 			s.Alert = max(quota, 0) / 100 * quotaAllowed
 		}
-		from, anew := samples.First(), false
+		from, anew, gap := samples.First(), false, false
 		for k := from; k < samples.Len(); k++ {
 			now := samples.Ref(k)
 			for now.At-samples.Ref(from).At > window {
@@ -129,10 +130,13 @@ func (m *Monitor) Series(h sim.Host, quota int64) []Series {
 			case readP99:
 				value, ok = now.p99(samples.Ref(from), def.count)
 			}
-			if anew = anew || !now.Up; ok && now.Up {
-				s.Points = append(s.Points, Point{now.At, value, anew})
-				anew = false
+			anew = anew || !now.Up
+			if !ok || !now.Up {
+				gap = true
+				continue
 			}
+			s.Points = append(s.Points, Point{At: now.At, Value: value, Anew: anew, Gap: gap})
+			anew, gap = false, false
 		}
 		list[i] = s
 	}

@@ -59,6 +59,7 @@ func (m *Monitor) ServerSeries(h sim.Host) []Series {
 	const noValue = -1
 	samples, window := &m.servers[h.Number()-1], max(sim.Second, windowIntervals*m.every)
 	from, restarted := 0, false
+	skipped := make([]bool, len(list)) // for each series, whether the sample before had no value
 	for k := 1; k < samples.Len(); k++ {
 		now, previous := samples.Ref(k), samples.Ref(k-1)
 		// A counter that has gone down shows a restart between two samples.
@@ -82,8 +83,10 @@ func (m *Monitor) ServerSeries(h sim.Host) []Series {
 			rate(now.Failed - before.Failed), mean(now.EtcdTime-before.EtcdTime, now.EtcdRequests-before.EtcdRequests),
 			now.Watchers, rate(now.CachedEvents - before.CachedEvents)} {
 			if value >= 0 {
-				list[i].Points = append(list[i].Points, Point{now.At, value, restarted})
+				list[i].Points = append(list[i].Points,
+					Point{At: now.At, Value: value, Anew: restarted, Gap: restarted || skipped[i]})
 			}
+			skipped[i] = value < 0
 		}
 		restarted = false
 	}

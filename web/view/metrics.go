@@ -90,7 +90,7 @@ func chart(s *readings.Chart, front int, from, to sim.Time) wire.Chart {
 	return c
 }
 
-// path draws a line, with a gap where the member was down.
+// path draws a line, with a gap where nothing was measured.
 func path(line []picture.Sample, from, to sim.Time, top int64) string {
 	var b []byte
 	for i, p := range line {

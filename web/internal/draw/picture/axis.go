@@ -3,6 +3,7 @@ package picture
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
@@ -135,8 +136,10 @@ type Sample struct {
 	Gap       bool // nothing was measured between the sample before and this one
 }
 
-// Curve returns the polylines of a series.
+// Curve returns the polylines of a series, one for each stretch without a gap. A sample between two gaps becomes a
+// short dash, because a line needs two points to be seen.
 func Curve(samples []Sample, x, y Axis) (lines [][]scene.Point) {
+	const halfDash = 0.5
 	for i, s := range samples {
 		if i == 0 || s.Gap {
 			lines = append(lines, nil)
@@ -144,5 +147,19 @@ func Curve(samples []Sample, x, y Axis) (lines [][]scene.Point) {
 		last := &lines[len(lines)-1]
 		*last = append(*last, scene.Point{X: x.At(s.At), Y: y.At(s.Value)})
 	}
+	for i, line := range lines {
+		if len(line) == 1 {
+			lines[i] = []scene.Point{{X: line[0].X - halfDash, Y: line[0].Y}, {X: line[0].X + halfDash, Y: line[0].Y}}
+		}
+	}
 	return lines
+}
+
+// Areas returns the outlines of the areas between some polylines and a floor.
+func Areas(lines [][]scene.Point, floor float64) (areas [][]scene.Point) {
+	for _, line := range lines {
+		corners := []scene.Point{{X: line[len(line)-1].X, Y: floor}, {X: line[0].X, Y: floor}}
+		areas = append(areas, slices.Concat(line, corners))
+	}
+	return areas
 }

@@ -78,7 +78,7 @@ const pointsMost = 130
 func thinned(points []monitor.Point) (list []picture.Sample) {
 	group := max((len(points)+pointsMost-1)/pointsMost, 1)
 	for i, p := range points {
-		s := picture.Sample{At: int64(p.At), Value: p.Value, Gap: p.Anew}
+		s := picture.Sample{At: int64(p.At), Value: p.Value, Gap: p.Gap}
 		n := len(list)
 		switch {
 		case n >= 2 && !s.Gap && !list[n-1].Gap && list[n-1].Value == s.Value && list[n-2].Value == s.Value:

@@ -30,7 +30,7 @@ import (
 
 // View is the Disk view.
 var View = viewdef.View{ID: "disk", Title: tr.Mark("Disk"), Tables: []string{"stores"}, Pace: viewdef.Brisk,
-	Occasional: true, Costly: true, Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
+	Costly: true, Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	return inspect.Calls[api.Compaction](c) || inspect.Calls[api.Defragment](c) || inspect.Calls[api.Alarm](c)
@@ -148,16 +148,22 @@ func freeMaps(w *world.World) [][]uint8 {
 
 // series returns a gauge over time, up to its present value. It leaves out the samples between equal ones.
 func (m *Model) series(w *world.World, gauge etcd.Gauge, present int64) (list []picture.Sample) {
+	gap := false // the member has been down since the last sample
 	add := func(at sim.Time, value int64) {
-		if n := len(list); n >= 2 && list[n-1].Value == value && list[n-2].Value == value {
+		n := len(list)
+		level := n >= 2 && list[n-1].Value == value && list[n-2].Value == value
+		if level && !gap && !list[n-1].Gap {
 			list = list[:n-1]
 		}
-		list = append(list, picture.Sample{At: int64(at), Value: value})
+		list = append(list, picture.Sample{At: int64(at), Value: value, Gap: gap})
+		gap = false
 	}
 	if samples := w.Observer().Monitor().Samples(sim.Member(m.Shown + 1)); samples != nil {
 		for i := samples.First(); i < samples.Len(); i++ {
 			if s := samples.Ref(i); s.Up {
 				add(s.At, s.Gauges[gauge])
+			} else {
+				gap = true
 			}
 		}
 	}

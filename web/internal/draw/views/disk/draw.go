@@ -39,7 +39,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 			prefixes = prefixes[:min(len(prefixes), tightBars)]
 		}
 		lower := max(bars(m.filesPerColumn(c)), bars(len(prefixes)))
-		left.H = max(left.H-lower-20, 270)
+		left.H = max(left.H-lower-20, 255)
 		right.H = left.H
 		m.drawFile(c, left)
 		m.drawTrend(c, right)
@@ -234,13 +234,11 @@ func (m *Model) drawTrend(c *picture.Canvas, box scene.Rect) {
 	c.Begin("trend")
 	top := m.scale()
 	x, y := c.Plot(picture.Below(box, box.Y+16), m.Size[0].At, m.Size[len(m.Size)-1].At, top, axisSize)
-	area := func(series []picture.Sample) []scene.Point {
-		return append(picture.Curve(series, x, y)[0], scene.Point{X: x.End, Y: y.Start}, scene.Point{X: x.Start, Y: y.Start})
-	}
-	c.Lines(picture.Paint{Fill: picture.Panel}, area(m.Size))
-	c.Lines(picture.Paint{Fill: picture.DataSoft}, area(m.InUse))
-	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2}, picture.Curve(m.InUse, x, y)...)
-	c.Lines(picture.Paint{Stroke: picture.Ink, Width: 2.5}, picture.Curve(m.Size, x, y)...)
+	size, inUse := picture.Curve(m.Size, x, y), picture.Curve(m.InUse, x, y)
+	c.Lines(picture.Paint{Fill: picture.Panel}, picture.Areas(size, y.Start)...)
+	c.Lines(picture.Paint{Fill: picture.DataSoft}, picture.Areas(inUse, y.Start)...)
+	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2}, inUse...)
+	c.Lines(picture.Paint{Stroke: picture.Ink, Width: 2.5}, size...)
 	if m.Quota > 0 && top >= m.Quota {
 		at := y.At(m.Quota)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})

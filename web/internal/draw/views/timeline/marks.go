@@ -94,16 +94,28 @@ func (s *sheet) drawBacklog(l *lane, band scene.Rect) {
 	for _, x := range l.spans {
 		height.High = max(height.High, x.number)
 	}
-	outline := []scene.Point{{X: band.X, Y: floor}}
+	var lines [][]scene.Point // one for each stretch in which the member was up
+	up := false
 	for i, x := range l.spans {
-		if y := height.At(x.number); x.from <= s.now {
-			outline = append(outline, scene.Point{X: s.x(x.from), Y: y}, scene.Point{X: s.x(s.end(l.spans, i)), Y: y})
+		if x.from > s.now {
+			break
+		}
+		if x.phase != down && !up {
+			lines = append(lines, nil)
+		}
+		up = x.phase != down
+		if up {
+			y, line := height.At(x.number), &lines[len(lines)-1]
+			*line = append(*line, scene.Point{X: s.x(x.from), Y: y}, scene.Point{X: s.x(s.end(l.spans, i)), Y: y})
 			peak = max(peak, x.number)
 		}
 	}
-	s.Lines(picture.Paint{Fill: picture.History}, append(outline, scene.Point{X: s.x(s.now), Y: floor}))
-	s.Lines(picture.Paint{Stroke: picture.Data, Width: 2}, outline)
-	s.Circle(outline[len(outline)-1].X, outline[len(outline)-1].Y, 4, picture.Paint{Fill: picture.Data})
+	s.Lines(picture.Paint{Fill: picture.History}, picture.Areas(lines, floor)...)
+	s.Lines(picture.Paint{Stroke: picture.Data, Width: 2}, lines...)
+	if up {
+		line := lines[len(lines)-1]
+		s.Circle(line[len(line)-1].X, line[len(line)-1].Y, 4, picture.Paint{Fill: picture.Data})
+	}
 	y, limit := height.At(backlogLimit), tr.T("limit: %s", tr.Grouped(backlogLimit))
 	s.Line(band.X, y, s.axis.End, y, picture.Paint{Stroke: picture.Bad, Dashed: true})
 	s.WriteIn(band.X, band.Y+6, band.W, tr.T("entries that %s has yet to apply", l.host), picture.Small.Haloed())

@@ -87,10 +87,10 @@ func (l *lane) diskState(m *etcd.Member) state {
 // backlogState counts the entries that a member has committed and not applied. It ignores changes too small to see.
 func (l *lane) backlogState(m *etcd.Member) state {
 	if !m.Up() {
-		return state{}
+		return state{phase: down}
 	}
 	s := state{number: max(int64(m.Node().Commit())-int64(m.Applied()), 0)}
-	if n := len(l.spans); n > 0 {
+	if n := len(l.spans); n > 0 && l.spans[n-1].phase != down {
 		last := l.spans[n-1].state
 		if change := max(s.number-last.number, last.number-s.number); change < backlogLimit/40 &&
 			(s.number > 0 || last.number == 0) {
