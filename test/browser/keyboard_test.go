@@ -159,7 +159,7 @@ func TestSpaceAfterAButton(t *testing.T) {
 	s.Gone("#panel td", "put a 1")
 }
 
-// TestASheetCoversNothing: the story stays in sight above a form, and once that is closed Space plays.
+// TestASheetCoversNothing: the story stays in sight below a form, and once that is closed Space plays.
 func TestASheetCoversNothing(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
@@ -167,7 +167,7 @@ func TestASheetCoversNothing(t *testing.T) {
 		s.more(item)
 		s.Wait("the story beside the form", `(() => {
 			const of = (id) => document.getElementById(id).getBoundingClientRect(), sheet = of('sheet');
-			return sheet.height > 0 && sheet.top >= of('story').bottom - 1 && of('story').height > 0;
+			return sheet.height > 0 && sheet.bottom <= of('story').top + 1 && of('story').height > 0;
 		})()`)
 		s.Press(kb.Escape)
 		s.Gone("#sheet", "")
@@ -240,7 +240,7 @@ func TestTabStopsAreFew(t *testing.T) {
 			fmt.Sprintf("document.activeElement !== before && document.activeElement.textContent.includes(%q)", way.to))
 	}
 	s.Press("2", kb.ModifierAlt)
-	s.Wait("the second tab", `document.getElementById('tab-raft').getAttribute('aria-selected') === 'true'`)
+	s.Wait("the second tab", `document.getElementById('tab-keys').getAttribute('aria-selected') === 'true'`)
 }
 
 // mostStops is how often the Tab key may stop on its way round the page.

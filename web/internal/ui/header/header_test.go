@@ -23,3 +23,16 @@ func TestALateWatchIsNotBlamedOnEtcd(t *testing.T) {
 		t.Errorf("the header says %q", got)
 	}
 }
+
+func TestEvenAPhoneHasATabForDisk(t *testing.T) {
+	tabs := NewTabs()
+	var shown []string
+	for i, v := range tabs.Listed() {
+		if tabs.onPhone(tabs.Listed(), i) {
+			shown = append(shown, v.ID)
+		}
+	}
+	if got := strings.Join(shown, " "); got != "cluster keys watches disk" {
+		t.Errorf("a phone has tabs for %s", got)
+	}
+}

@@ -30,13 +30,15 @@ const phoneTabs = 4
 // NewTabs returns the tab row of a page that offers everything.
 func NewTabs() Tabs {
 	t := Tabs{Current: registry.All[0].ID, Details: Toggle{Offered: true}}
+	var occasional []*viewdef.View // They come last, so that the other tabs stay in place when one of them appears.
 	for i := range registry.All {
-		t.Views = append(t.Views, &registry.All[i])
+		if v := &registry.All[i]; v.Occasional {
+			occasional = append(occasional, v)
+		} else {
+			t.Views = append(t.Views, v)
+		}
 	}
-	// These follow Cluster, so that they have tabs on a phone too.
-	early := []*viewdef.View{registry.Find("raft"), registry.Find("kubernetes")}
-	t.Views = slices.DeleteFunc(t.Views, func(v *viewdef.View) bool { return slices.Contains(early, v) })
-	t.Views = slices.Insert(t.Views, 1, early...)
+	t.Views = append(t.Views, occasional...)
 	return t
 }
 

@@ -66,9 +66,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	compact := action.Control{Label: tr.T("Compact"), Action: inspect.Play(
 		"compaction "+text.Decimal(m.Revision)+" --physical --command-timeout=2m", "run until done within 3m")}
 	defrag := action.Control{Label: tr.T("Defragment"), Action: inspect.Play(lines...)}
-	fill := m.fill(c)
-	disarm := action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm"), Disabled: !m.Alarm}
-	fill.Disabled = m.Alarm
+	disarm := action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm")}
+	remove := action.Control{Label: tr.T("Delete all keys"), Action: inspect.Play(`del "" --prefix`),
+		Disabled: m.Usage.Current == 0}
 
 	line, step := m.caption()
 	c.Say(line)
@@ -76,7 +76,16 @@ func (m *Model) describe(c *picture.Canvas) {
 	if step == writeNext {
 		c.Hint(tr.T("To check, choose More, then Write a key."))
 	}
-	c.Controls, c.More = []action.Control{fill, compact, defrag, disarm}, []action.Control{m.load(c)}
+
+	// Nothing can be written during an alarm, and there is nothing to disarm without one, so the two share a place.
+	first := m.fill(c)
+	if m.Alarm {
+		first = disarm
+	}
+	c.Controls, c.More = []action.Control{first, remove, compact, defrag}, []action.Control{m.load(c)}
+	for i := range c.Controls {
+		c.Controls[i].Pinned = true
+	}
 	c.Text = c.Caption.Text + " " + strings.Join(sizes, ", ") + "."
 }
 
