@@ -16,6 +16,8 @@ func TestAnArrowOfTheSequenceLeadsToItsMessage(t *testing.T) {
 	t.Parallel()
 	s := open(t, writtenOnce, drive.Setting{})
 	s.See("#transport .time", "0.560")
+	s.See("#scene", "The latest write")
+	s.ClickText(".spot", "Show all messages")
 	s.ClickText(".spot", "ack 9")
 	s.See("#why h2", "9")
 	if at := s.now(); at >= 560 {
@@ -28,6 +30,7 @@ func TestAnArrowOfTheSequenceLeadsToItsMessage(t *testing.T) {
 func TestTheSequenceShowsOnlyTheCausesOfAResponse(t *testing.T) {
 	t.Parallel()
 	s := open(t, writtenOnce, drive.Setting{})
+	s.ClickText(".spot", "Show all messages")
 	s.ClickText(".spot", "OK, revision 2")
 	s.unfold()
 	s.ClickText("#why button", "Show as a sequence diagram")

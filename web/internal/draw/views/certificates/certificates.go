@@ -1,4 +1,5 @@
 // Package certificates is the Certificates view: which certificate each connection uses, and the checks of one of them.
+// On the page it opens on the map alone, and a press on a connection adds that connection's checks.
 //
 //	[etcdctl]   [API server]      n2 → n1
 //	      ✓      ✓                1. n2 checks n1's certificate
@@ -52,6 +53,7 @@ type Model struct {
 	Callers       []Caller
 	Connections   []Connection
 	Detail        Detail // of the chosen connection, or else of the one that deserves most attention
+	ShowsChecks   bool   // the user has asked for the Detail
 	HasHandshakes bool   // even if none of them is drawn
 	Worst         State
 	Rejection     topic.Rejection // of that connection, if it is AtRisk or has Failed
@@ -82,8 +84,17 @@ type Connection struct {
 
 func (c Connection) id() string { return c.From + ">" + c.To }
 
-// Adjust implements viewdef.Adjustable. The only setting is the connection whose checks are shown.
-func (m *Model) Adjust(a action.Adjust) { m.chosen = a.Text }
+// The settings.
+const (
+	showChecks int64 = iota // of the connection with an ID, or without one of the worst
+	hideChecks
+)
+
+// Adjust implements viewdef.Adjustable.
+func (m *Model) Adjust(a action.Adjust) {
+	m.chosen = a.Text
+	m.ShowsChecks = a.Setting == showChecks
+}
 
 // Configure implements viewdef.Configurable.
 func (m *Model) Configure(option string) bool {
@@ -98,7 +109,7 @@ func (m *Model) Configure(option string) bool {
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
-	*m = Model{chosen: m.chosen, preferred: m.preferred, onlyPeers: m.onlyPeers}
+	*m = Model{ShowsChecks: m.ShowsChecks, chosen: m.chosen, preferred: m.preferred, onlyPeers: m.onlyPeers}
 	all := m.attempts(w)
 	m.HasHandshakes = len(w.Handshakes()) > 0
 	list := slices.DeleteFunc(slices.Clone(all), func(a attempt) bool { return a.offMap })

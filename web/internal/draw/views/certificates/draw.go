@@ -12,9 +12,10 @@ import (
 )
 
 const (
-	mapShare  = 0.55 // of the width, beside the checks
-	columnGap = 28
-	partGap   = 14
+	mapShare    = 0.55 // of the width, beside the checks
+	maxMapWidth = 780  // of the map alone, beyond which its lines would be too long to follow
+	columnGap   = 28
+	partGap     = 14
 )
 
 // look is how a state is drawn.
@@ -41,7 +42,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	m.caption(c)
-	c.Text = c.Caption.Text + " " + m.Detail.text()
+	c.Text = c.Caption.Text
+	if !m.hidesChecks(c) {
+		c.Text += " " + m.Detail.text()
+	}
 	c.Controls = m.controls(c.Frame)
 
 	switch {
@@ -49,13 +53,20 @@ func (m *Model) Draw(c *picture.Canvas) {
 		c.Reach(m.Detail.draw(c, c.Area))
 	case c.Has("map"):
 		c.Reach(m.drawMap(c, c.Area, 0))
+	case m.hidesChecks(c):
+		box := m.introduce(c, c.Area)
+		margin := max(box.W-maxMapWidth, 0) / 2
+		box.X, box.W = box.X+margin, box.W-2*margin
+		c.Reach(m.drawMap(c, box, box.H))
+	case m.hidesMap(c):
+		c.Reach(m.Detail.draw(c, m.introduce(c, c.Area)))
 	case c.Size.W <= picture.Narrow && !(c.Fits() && c.Size.W >= picture.NarrowFigure):
-		bottom := m.drawMap(c, introduce(c, c.Area), 0)
+		bottom := m.drawMap(c, m.introduce(c, c.Area), 0)
 		c.Reach(m.Detail.draw(c, picture.Below(c.Area, bottom+partGap)))
 	default:
 		left, right := picture.Columns(c.Area, mapShare, columnGap)
 		c.Reach(m.Detail.draw(c, right))
-		left = introduce(c, left)
+		left = m.introduce(c, left)
 		if c.Figure != nil {
 			left.H = 0
 		}
@@ -63,11 +74,33 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 }
 
-func introduce(c *picture.Canvas, box scene.Rect) scene.Rect {
-	if c.Tight {
+// isGuided reports whether the view illustrates a text, which may name any of the checks.
+func isGuided(c *picture.Canvas) bool { return c.Figure != nil || c.Frame.Lesson.ID != "" }
+
+func (m *Model) hidesChecks(c *picture.Canvas) bool { return !m.ShowsChecks && !isGuided(c) }
+
+// hidesMap reports whether the checks replace the map, because below it they would be out of sight.
+func (m *Model) hidesMap(c *picture.Canvas) bool {
+	return m.ShowsChecks && !isGuided(c) && c.Size.W <= picture.Narrow
+}
+
+func (m *Model) introduce(c *picture.Canvas, box scene.Rect) scene.Rect {
+	if isGuided(c) && c.Tight {
 		return box
 	}
-	return c.Introduce(box, tr.T("Certificates"), tr.T("They are checked only when a connection is made."))
+	if isGuided(c) {
+		return c.Introduce(box, tr.T("Certificates"), tr.T("They are checked only when a connection is made."))
+	}
+
+	button := action.Control{Label: tr.T("Show checks"), Action: action.Adjust{Setting: showChecks}}
+	if m.ShowsChecks {
+		button = action.Control{Label: tr.T("Hide checks"), Action: action.Adjust{Setting: hideChecks}}
+	}
+	explanation := tr.T("When a connection is made, each end checks the other's certificate.")
+	if c.Tight {
+		explanation = ""
+	}
+	return c.HeadingWithButton(box, tr.T("TLS connections"), explanation, button)
 }
 
 func invite(c *picture.Canvas) {
@@ -89,7 +122,7 @@ func (m *Model) caption(c *picture.Canvas) {
 	default:
 		c.Say(topic.NoHandshakes())
 	}
-	if m.Worst != AtRisk && len(m.Connections) > 0 {
+	if m.Worst != AtRisk && len(m.Connections) > 0 && !m.hidesMap(c) {
 		c.Hint(tr.T("Click a connection to see its checks."))
 	}
 }

@@ -173,7 +173,7 @@ func (m *Model) reverse(conn Connection) Connection {
 
 // shown returns the connection whose checks are drawn, if any are.
 func (m *Model) shown(c *picture.Canvas) Connection {
-	if c.Has("map") {
+	if c.Has("map") || m.hidesChecks(c) {
 		return Connection{}
 	}
 	return m.Detail.Connection
@@ -224,7 +224,7 @@ func (m *Model) drawButton(c *picture.Canvas, p *plan, conn Connection) {
 	c.Spots = append(c.Spots, picture.Spot{ID: "connection " + conn.id(), Round: true,
 		Box:    scene.Rect{X: at.X - reach, Y: at.Y - reach, W: 2 * reach, H: 2 * reach},
 		Label:  tr.T("Show the checks from %s to %s: %s", next.From, next.To, tr.Lookup(looks[next.State].label)),
-		Action: action.Adjust{Text: next.id()}})
+		Action: action.Adjust{Setting: showChecks, Text: next.id()}})
 }
 
 func (m *Model) drawCaller(c *picture.Canvas, p *plan, caller Caller) {

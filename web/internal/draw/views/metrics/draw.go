@@ -33,6 +33,13 @@ func (m *Model) Draw(c *picture.Canvas) {
 		m.drawFigure(c)
 		return
 	}
+	// The text of a drill or a lesson may name any chart of the overview.
+	guided := c.Frame.Lesson.ID != ""
+	if !m.Detailed && !guided {
+		m.drawWrites(c)
+		return
+	}
+
 	var pages []action.Control
 	for i, d := range dashboards {
 		pages = append(pages, action.Control{Label: tr.Lookup(d.title),
@@ -45,7 +52,12 @@ func (m *Model) Draw(c *picture.Canvas) {
 	for _, name := range m.Hosts {
 		hosts = append(hosts, action.Control{Label: name, Action: action.Adjust{Setting: setHost, Text: name}})
 	}
-	y := c.Choices("dashboard", c.Area, m.Dashboard, pages)
+	page := m.Dashboard
+	if !guided {
+		pages = slices.Insert(pages, 0, action.Control{Label: tr.T("Writes"), Action: action.Adjust{Setting: showWrites}})
+		page++
+	}
+	y := c.Choices("dashboard", c.Area, page, pages)
 	picker := picture.Below(c.Area, y+8)
 	width := picture.PillWidth(hosts[0].Label) + pickerGap +
 		float64(len(m.Hosts))*(picture.PillWidth("n8")+c.NameRoom()+pickerGap)
@@ -225,7 +237,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
 	}
+	offer(c)
+}
 
+func offer(c *picture.Canvas) {
 	const offeredRate = 100 // writes a second, as in the command of the button below
 	heavy := slices.ContainsFunc(c.Frame.Loads, func(l wire.Load) bool {
 		return !l.Compacts && (l.Update == "" || l.PerSecond >= offeredRate)
@@ -233,5 +248,5 @@ func (m *Model) describe(c *picture.Canvas) {
 	c.Controls = []action.Control{{Label: tr.T("Start load"), Action: inspect.Elected(c.Frame, "load 100/s"),
 		Disabled: heavy},
 		{Label: tr.T("Stop load"), Action: inspect.StopLoad(c.Frame), Disabled: !inspect.Loaded(c.Frame)},
-		{Label: tr.T("Skip 1 minute"), Action: inspect.Play("run 1m")}}
+		inspect.CrashLeader(c.Frame), {Label: tr.T("Skip 1 minute"), Action: inspect.Play("run 1m")}}
 }

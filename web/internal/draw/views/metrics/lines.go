@@ -12,10 +12,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
-const hasLeader = "etcd_server_has_leader"
+const (
+	hasLeader = "etcd_server_has_leader"
+	puts      = "etcd_mvcc_put_total"
+)
 
 func lessIsWorse(chart *readings.Chart) bool {
-	return chart.Metric == hasLeader || chart.Metric == "etcd_mvcc_put_total"
+	return chart.Metric == hasLeader || chart.Metric == puts
 }
 
 // present returns a host's value now, if it has one.

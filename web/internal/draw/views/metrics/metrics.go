@@ -1,4 +1,5 @@
 // Package metrics is the Metrics view: the Prometheus metrics of the members and API servers as charts, and the alerts.
+// It opens on one chart, the rate of writes, and the dashboards are a press away.
 package metrics
 
 import (
@@ -22,6 +23,7 @@ var View = viewdef.View{ID: "metrics", Title: tr.Mark("Metrics"), Tables: []stri
 
 // Model is one dashboard.
 type Model struct {
+	Detailed  bool // the user has asked for the dashboards
 	Dashboard int
 	Hosts     []string
 	Shown     int  // the host whose line is in front
@@ -60,13 +62,18 @@ const overviewDashboard = 0
 const (
 	setDashboard int64 = iota
 	setHost
+	showWrites
 )
 
 // Adjust implements viewdef.Adjustable.
 func (m *Model) Adjust(a action.Adjust) {
-	if a.Setting == setHost {
+	switch a.Setting {
+	case setHost:
 		m.chosen = a.Text
-	} else {
+	case showWrites:
+		m.Detailed, m.Dashboard, m.chosen = false, overviewDashboard, ""
+	default:
+		m.Detailed = true
 		m.Dashboard = min(max(int(a.Number), 0), serverDashboard)
 	}
 }
@@ -74,7 +81,7 @@ func (m *Model) Adjust(a action.Adjust) {
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
-	*m = Model{Dashboard: m.Dashboard, chosen: m.chosen, wanted: m.wanted, axis: m.axis,
+	*m = Model{Detailed: m.Detailed, Dashboard: m.Dashboard, chosen: m.chosen, wanted: m.wanted, axis: m.axis,
 		From: int64(w.Now()), To: int64(w.Now())}
 	hosts, wanted := readings.Members(w), dashboards[m.Dashboard].metrics
 	if m.Dashboard == serverDashboard {

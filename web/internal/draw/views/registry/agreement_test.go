@@ -63,5 +63,6 @@ func TestAPendingAlertSaysWhetherItsCauseIsOver(t *testing.T) {
 func TestHasLeaderLeadsWithTheMemberThatSawTheOutage(t *testing.T) {
 	u := openPage(t, "metrics")
 	u.run("split n1,n2 | n3\nrun 30s\nheal\nrun 5s")
+	u.click("All metrics")
 	u.sees("n3: 1 has leader")
 }

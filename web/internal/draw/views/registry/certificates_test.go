@@ -23,6 +23,7 @@ func TestACertificateExpiresAndIsRenewedByButtons(t *testing.T) {
 	u.click("Restart…", "Restart n2")
 	u.run("run 5s")
 	u.sees("n1 cannot connect to n2")
+	u.click("Show the checks from n1 to n2: rejected")
 	u.click("Show the checks from n2 to n1: rejected")
 	u.sees("n2 cannot connect to n1: n2's certificate has expired")
 
@@ -55,6 +56,7 @@ func TestTheCertificatesViewMarksTheCheckThatFails(t *testing.T) {
 		u.run("config hosts=empty\nshell 'issue-cert server.crt; issue-cert client.crt; etcd --cert-file server.crt " +
 			"--key-file server.key --trusted-ca-file ca.crt --listen-client-urls https://127.0.0.1:2379 " +
 			"--advertise-client-urls https://127.0.0.1:2379'\nrun 3s\nshell '" + c.command + " 2>/dev/null; true'\nrun 6s")
+		u.click("Show checks")
 		u.sees(c.reason)
 
 		model, err := registry.Decode(u.frame)
@@ -118,5 +120,26 @@ func TestTheCertificatesViewShowsTheSimulatedDate(t *testing.T) {
 	u := open(t, "certificates")
 	u.click("Start a new run with kubeadm")
 	u.run("run 5s")
+	u.click("Show checks")
 	u.sees("valid until 2027-01-01", "Simulated date: 2026-01-01")
+}
+
+func TestTheChecksAreAPressAway(t *testing.T) {
+	u := open(t, "certificates")
+	u.run("config hosts=kubeadm members=3\nrun 8s")
+	showsChecks := func(size scene.Size) bool {
+		card := shapeOf(u.draw(size), "card 0")
+		return card.ID != "" && boxOf(card, 1).Y < size.H/2
+	}
+	for _, step := range []struct {
+		press string
+		want  bool
+	}{{"", false}, {"Show the checks from n1 to n2", true}, {"Hide checks", false}, {"Show checks", true}} {
+		if step.press != "" {
+			u.click(step.press)
+		}
+		if showsChecks(desktop) != step.want || showsChecks(scene.Size{W: 390, H: 400}) != step.want {
+			t.Errorf("after pressing %q, it shows: %s", step.press, u.shown())
+		}
+	}
 }

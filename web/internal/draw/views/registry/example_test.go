@@ -221,6 +221,9 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		u := openPage(t, "quorum")
 		u.run(c.script)
 		u.send(wire.Action{Kind: wire.Panel, Text: c.view})
+		if c.view == "metrics" {
+			u.click("All metrics")
+		}
 		u.sees(c.says)
 		if strings.Contains(u.shown(), c.not) {
 			t.Errorf("%s says %q after %q", c.view, c.not, c.script)

@@ -29,6 +29,7 @@ func (u *user) fsyncLabels() (shown string) {
 func TestASlowDiskStaysTheWorst(t *testing.T) {
 	u := open(t, "metrics")
 	u.run("config preset=etcd\ntimeout n3\nrun 1s\nload 5/s\nrun 5s\ndisk n2 slow 600\nrun 20s")
+	u.click("All metrics")
 	for range 120 {
 		u.run("run 250ms")
 		if shown := u.fsyncLabels(); !strings.Contains(shown, "|n2: ") || !strings.Contains(shown, "|n2|n1 n3|") {
@@ -39,4 +40,27 @@ func TestASlowDiskStaysTheWorst(t *testing.T) {
 	if strings.Contains(u.fsyncLabels(), "|n2: ") {
 		t.Error("a member that is down has a value")
 	}
+}
+
+func TestMetricsOpensOnOneChart(t *testing.T) {
+	u := openPage(t, "metrics")
+	charts := func() (n int) {
+		for _, s := range u.draw(desktop).Shapes {
+			if strings.HasPrefix(s.ID, "chart ") {
+				n++
+			}
+		}
+		return n
+	}
+	first := charts()
+	u.click("All metrics")
+	all := charts()
+	u.click("Storage")
+	u.click("Writes")
+	if first != 1 || all != 6 || charts() != 1 {
+		t.Errorf("it has %d charts at first, %d on the overview and %d on return", first, all, charts())
+	}
+
+	u.run("load 100/s\nrun 3s\ncrash leader\nrun 5s")
+	u.sees("100/s", "the cluster could not write")
 }

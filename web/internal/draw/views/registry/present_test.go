@@ -60,6 +60,12 @@ func TestEveryViewFitsAProjector(t *testing.T) {
 					u.send(wire.Action{Kind: wire.Panel, Text: v.ID})
 					checkProjected(u)
 					for _, spot := range u.draw(desktop).Spots {
+						if spot.ID == "scope 0" { // It leads to the rest of the view.
+							u.perform(spot.Action)
+							checkProjected(u)
+						}
+					}
+					for _, spot := range u.draw(desktop).Spots {
 						if strings.HasPrefix(spot.ID, "dashboard ") || strings.HasPrefix(spot.ID, "frequent ") {
 							u.perform(spot.Action)
 							checkProjected(u)

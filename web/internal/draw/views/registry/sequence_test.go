@@ -123,7 +123,7 @@ func TestSequenceStepsThroughWritesAndKeepsOneThatIsInspected(t *testing.T) {
 func TestSequencePrefersTheUsersRequestToTheLoad(t *testing.T) {
 	u := openPage(t, "sequence")
 	u.run("load 500/s --client c2\nrun 1s\nput release v7\nrun 300ms")
-	u.sees("One write of many", "put release")
+	u.sees("The latest write", "put release")
 	u.run("get release\nrun 50ms")
 	u.sees("Messages in order")
 }
@@ -157,5 +157,21 @@ func TestSequenceKeepsItsWriteWhenTheRunIsPaused(t *testing.T) {
 	playing, paused, moved := after(4*sim.Second, sim.Second), after(sim.Second/4, 0), after(sim.Second/4, 0)
 	if playing == 0 || paused != playing || moved == paused {
 		t.Errorf("it shows entry %d while playing, %d when paused and %d after a seek", playing, paused, moved)
+	}
+}
+
+func TestSequenceOpensOnOneWriteUnlessThereIsAnotherSubject(t *testing.T) {
+	u := openPage(t, "sequence")
+	for _, step := range [][2]string{
+		{"run 1s", "One write of many"},
+		{"put release v7\nrun 5s", "put release"},
+		{"get release\nrun 10s", "Messages in order"},
+		{"load 1/s --client c2\nrun 2s", "One write of many"},
+		{"crash leader\nrun 2s", "Messages in order"},
+		{"run 10s", "One write of many"},
+		{"load off --client c2\nrun 1s\nput release v8\nrun 5s", "The latest write"},
+	} {
+		u.run(step[0])
+		u.sees(step[1])
 	}
 }

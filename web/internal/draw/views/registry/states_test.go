@@ -38,6 +38,7 @@ var desktop = sizes[5]
 type state struct {
 	view, name, script string
 	says               []string
+	presses            []string
 }
 
 func readStates(t *testing.T) (list []state) {
@@ -56,6 +57,8 @@ func readStates(t *testing.T) (list []state) {
 		for line := range strings.Lines(body) {
 			if text, is := strings.CutPrefix(strings.TrimSpace(line), "say "); is {
 				s.says = append(s.says, text)
+			} else if label, is := strings.CutPrefix(strings.TrimSpace(line), "press "); is {
+				s.presses = append(s.presses, label)
 			} else {
 				s.script += line
 			}
@@ -87,6 +90,9 @@ func TestStates(t *testing.T) {
 			t.Parallel()
 			u := open(t, s.view)
 			u.run(s.script)
+			for _, label := range s.presses {
+				u.click(label)
+			}
 			u.sees(s.says...)
 			for _, size := range slices.Concat(tier.Every(2, sizes), lectureSizes) {
 				p := u.draw(size)

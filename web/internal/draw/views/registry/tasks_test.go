@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/disk"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -120,6 +122,35 @@ func TestInformersFallOutOfTheCache(t *testing.T) {
 	u.noErrors()
 }
 
+func TestTheDisksButtonsWriteDeleteCompactAndDefragment(t *testing.T) {
+	u := open(t, "disk")
+	file := func() wire.Database {
+		m, err := registry.Decode(u.frame)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return m.(*disk.Model).Files[0]
+	}
+	press := func(label string) wire.Database {
+		u.click(label)
+		u.run("run 30s")
+		return file()
+	}
+
+	full := press("Fill the database")
+	if deleted := press("Delete all keys"); deleted.InUse < full.InUse || !slices.Contains(u.console, "200") {
+		t.Errorf("the delete left %+v of %+v, and printed %q", deleted, full, u.console)
+	}
+	if compacted := press("Compact"); compacted.Size < full.Size || compacted.InUse > full.InUse/50 {
+		t.Errorf("compaction left %+v of %+v", compacted, full)
+	}
+	if defragmented := press("Defragment"); defragmented.Size > full.Size/50 {
+		t.Errorf("defragmentation left %+v of %+v", defragmented, full)
+	}
+	press("Disarm alarm")
+	u.click("Fill the database")
+}
+
 func TestFillTheDiskAndRecover(t *testing.T) {
 	u := open(t, "disk")
 	u.click("Fill the database")
@@ -171,6 +202,7 @@ func TestGetPodsRunning(t *testing.T) {
 
 func TestAPIServerMetricsAreCharted(t *testing.T) {
 	u := open(t, "metrics")
+	u.click("All metrics")
 	u.click("API server")
 	u.click("Start the control plane")
 	u.sees("20/s requests", "etcd_request_duration_seconds")

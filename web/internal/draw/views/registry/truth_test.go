@@ -22,6 +22,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/keys"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/kubernetes"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/latency"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/metrics"
 	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
@@ -206,6 +207,10 @@ func (m *moment) tookEffect(applied *journal.Record) sim.Time {
 func TestMetricsLeadsWithTheWorstDisk(t *testing.T) {
 	const metric = "etcd_disk_wal_fsync_duration_seconds"
 	overRandomRuns(t, "metrics", "load 10/s", "disk n# slow 30;disk all ok", func(m *moment) {
+		if dashboards := modelOf[metrics.Model](m); !dashboards.Detailed {
+			dashboards.Detailed = true // from the next moment on
+			return
+		}
 		chart, source, worst, shown := textOf(m.shape("chart", metric)), m.w.Observer().Monitor(), int64(0), int64(0)
 		for _, h := range readings.Members(m.w) {
 			counts := func(at sim.Time, p99 int64) bool { // A slow disk must not drop out between two of its fsyncs.

@@ -1,4 +1,5 @@
-// Package sequence is the Sequence view: messages as arrows between the hosts' lanes, with time running down.
+// Package sequence is the Sequence view: messages as arrows between the hosts' lanes, with time running down. It opens
+// on the messages of one write if the run has a recent one.
 //
 // The vertical axis is to scale between events, but long gaps are shortened and labeled, and events that are very
 // close are moved apart so that their labels can be read.
@@ -35,7 +36,7 @@ type Model struct {
 	Repeats bool // also show the messages that say nothing new
 	CutOff  cutOff
 	One     followed
-	All     bool // show all messages even under load
+	All     bool // show all messages even if there is a write to follow
 
 	shownAt sim.Time
 }
@@ -170,22 +171,20 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 }
 
-// heading also names the faults, and under load switches between one write and all messages.
+// heading also names the faults, and switches between one write and all messages.
 func (m *Model) heading(c *picture.Canvas, title, about string) scene.Rect {
 	if faults := faultsOf(c.Frame); faults != "" && m.Diagram.Only == "" {
 		about += " " + tr.T("Faults now: %s.", faults)
 	}
-	if m.One.Member != "" {
-		label := tr.T("Show all messages")
-		if m.All {
-			label = tr.T("Show one write")
-		}
-		width := picture.PillWidth(label)
-		title = picture.Title.Fit(c.Named(title), c.Area.W-width-6)
-		c.Choices("scope", scene.Rect{X: c.Area.X + c.Area.W - width, Y: c.Area.Y - 7, W: width}, -1,
-			[]action.Control{{Label: label, Action: action.Adjust{Setting: toggleAll}}})
+	if m.One.Member == "" {
+		return c.Heading(c.Area, title, about)
 	}
-	return c.Heading(c.Area, title, about)
+	label := tr.T("Show all messages")
+	if m.All {
+		label = tr.T("Show one write")
+	}
+	return c.HeadingWithButton(c.Area, title, about,
+		action.Control{Label: label, Action: action.Adjust{Setting: toggleAll}})
 }
 
 // faultsOf lists the faults, which may have begun long before the messages that are in sight.

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -21,19 +22,25 @@ import (
 )
 
 const (
-	busyRate     = 10             // writes a second, from which one write is shown instead of all messages
 	readingTime  = 4 * sim.Second // on the wall clock, before the next write replaces it
-	recentWithin = 2 * sim.Second
-	searchedMost = 2000 // operations
+	searchedMost = 2000           // operations
+
+	// From this many writes a second, all messages are too many to read, whatever else is happening.
+	busyRate = 10
+	// A write counts as recent for this long in a busy cluster, and in a quiet one.
+	recentIfBusy, recentIfQuiet = 2 * sim.Second, sim.Minute
+	// In a quiet cluster, the messages that follow a fault are the subject for this long.
+	aftermath = 5 * sim.Second
 )
 
-// followed is the one write that is shown under load.
+// followed is the one write that is shown.
 type followed struct {
 	Member   string // that it was sent to; "": there is no write
 	Entry    uint64
 	Failed   bool
 	TimedOut bool
 	Inside   bool // the present moment is one of its steps
+	Own      bool // it is the user's, and not part of a load
 	Request  uint64
 	Backlog  topic.Backlog // of other writes
 
@@ -52,17 +59,14 @@ type followed struct {
 // recentPuts returns the puts that were sent since the latest command and have succeeded, or in an outage failed,
 // newest first. If that command was a request, nothing else counts for a while.
 func recentPuts(w *world.World) (puts []*client.Operation) {
-	rate := 0
-	for _, c := range w.Clients() {
-		rate += workload.LoadOf(w.Console().Workloads(c.Host)).PerSecond
-	}
-	if rate < busyRate {
+	recent := recentWithin(w)
+	if recent == 0 {
 		return nil
 	}
 	outage := w.Obstacle() == observer.NoLeader || w.Obstacle() == observer.NoQuorum
 	history, since := w.Observer().History(), w.Commanded()[len(w.Commanded())-1].At
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost) &&
-		history.Ref(i).Return > w.Now()-recentWithin; i-- {
+		history.Ref(i).Return > w.Now()-recent; i-- {
 		op := history.Ref(i)
 		own := op.Request.Load == 0 && op.Call == since
 		if own {
@@ -76,6 +80,39 @@ func recentPuts(w *world.World) (puts []*client.Operation) {
 		}
 	}
 	return puts
+}
+
+// recentWithin returns how old a write may be to be shown, or 0 if the latest command has made another subject.
+func recentWithin(w *world.World) sim.Time {
+	done := w.Commanded()
+	if len(done) == 0 {
+		return 0
+	}
+	rate := 0
+	for _, c := range w.Clients() {
+		rate += workload.LoadOf(w.Console().Workloads(c.Host)).PerSecond
+	}
+	if rate >= busyRate {
+		return recentIfBusy
+	}
+
+	last := done[len(done)-1]
+	if _, isRequest := last.Command.(script.Call); isRequest {
+		waiting := slices.ContainsFunc(w.Observer().Requests(), func(r observer.Request) bool {
+			return r.Operation.Call >= last.At && r.Operation.Outcome == client.Waiting
+		})
+		if inspect.Calls[api.Put](last.Command) && !waiting {
+			return recentIfQuiet
+		}
+		return 0
+	}
+
+	_, startsLoad := last.Command.(script.Load)
+	settled := w.Now() >= last.At+aftermath && len(w.Network().Sides()) == 0
+	if rate > 0 && (startsLoad || settled) {
+		return recentIfQuiet
+	}
+	return 0
 }
 
 // update keeps the write for long enough to be read, and for as long as the user is looking at one of its steps.
@@ -135,7 +172,7 @@ func (f *followed) choose(r *run.Run, puts []*client.Operation, lens view.Lens) 
 func (f *followed) show(r *run.Run, op *client.Operation, lens view.Lens) {
 	if write := view.DiagramOfWrite(r, op, lens.Select); write != nil {
 		*f = followed{Entry: uint64(write.Entry), Member: op.Endpoint.String(), Took: int64(op.Return) - write.Arrows[0].Sent,
-			Failed: op.Err != "", TimedOut: op.Response == nil,
+			Failed: op.Err != "", TimedOut: op.Response == nil, Own: op.Request.Load == 0,
 			write: write, op: *op, selected: lens.Select, seen: f.seen, rate: f.rate, commands: len(r.World().Commanded())}
 	}
 }
@@ -159,6 +196,9 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 
 	f := &m.One
 	title := tr.T("One write of many")
+	if f.Own {
+		title = tr.T("The latest write")
+	}
 	about := tr.T("It was sent to %s and took %s. Time runs down, not to scale. Boxes are disk writes.",
 		f.Member, tr.Span(f.Took))
 	if f.Failed {
@@ -173,7 +213,8 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 	if slices.ContainsFunc(m.Diagram.Signs, func(s wire.Sign) bool { return s.Waits }) {
 		about += " " + tr.T("Dashed boxes are waits: a member handles one batch at a time.")
 	}
-	if d := &m.Diagram; len(c.Frame.Members) > maxMembersInFull && !f.Failed {
+	crowded := len(c.Frame.Members) > maxMembersInFull || c.Tight
+	if d := &m.Diagram; crowded && !f.Failed {
 		about += " " + tr.T("Commit messages that no client waits for are left out.")
 		d.Arrows = slices.DeleteFunc(slices.Clone(d.Arrows), func(a wire.Arrow) bool {
 			return a.Short == tr.T("commit") &&
