@@ -125,16 +125,14 @@ func TestAnAnswerLeavesThePictureItsSize(t *testing.T) {
 
 func TestAClosedAnswerStaysClosedWhileItsWatchGoesOn(t *testing.T) {
 	t.Parallel()
-	s := open(t, three, drive.Setting{})
-	s.enter("run 1s\rload 5/s --update image --client c2\rwatch image")
+	s := led(t, three)
+	s.enter("load 5/s --update image --client c2\rwatch image")
+	s.said("watch image")
+	s.play()
 	s.See("#reply", "PUT")
 	s.Click("#reply-close")
 	const lines = `document.getElementById('lines').childElementCount`
-	before := drive.Eval[int](s.Page, lines)
-	s.wants("pause")
-	s.Wait("the run to pause", "!"+playing)
-	s.ClickText("#controls button", "Play")
-	s.Wait("more events", fmt.Sprintf("%s > %d", lines, before+1))
+	s.Wait("more events", fmt.Sprintf("%s > %d", lines, drive.Eval[int](s.Page, lines)+1))
 	if s.Sees("#reply", "") {
 		t.Error("the card has come back")
 	}

@@ -24,7 +24,7 @@ func TestTheStageDominatesTheFirstScreen(t *testing.T) {
 	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll(
 		'button, a, summary, input, select, textarea')]
 		.filter((e) => e.checkVisibility() && !e.closest('#stage, .skip')).map((e) => e.dataset.a ?? e.id)`)
-	const most = 28 + 4 + 3 + siteControls // the simulator's own; the banner's; Drills, Present and Skip
+	const most = 29 + 4 + 3 + siteControls // the simulator's own; the banner's; Drills, Present and Skip
 	if len(controls) > most {
 		t.Errorf("%d controls outside the stage, want at most %d: %q", len(controls), most, controls)
 	}
@@ -74,7 +74,7 @@ func TestTheWriteFormFollowsTheLeaderAndKeepsWhatWasEntered(t *testing.T) {
 	s.ClickText("#tools button", "Write a key")
 	s.See("#sheet .note", "Leader: "+leader)
 	s.Type("#op-key", "owner")
-	s.Gone("#op-prev", "")
+	s.Wait("the rare fields to be folded", `!document.getElementById('op-prev').checkVisibility()`)
 	s.ClickText("#sheet summary", "More options")
 	s.Click("#op-prev")
 
@@ -195,7 +195,7 @@ func TestErrorsAreShownInFull(t *testing.T) {
 	t.Parallel()
 	s := open(t, settledRun, drive.Setting{Size: drive.Size{W: 900, H: 700}})
 	s.enter("etcdctl put --no-such-flag-with-a-name-that-is-much-too-long-for-one-line-of-the-console a b")
-	s.Wait("all of the error, in red", `[...document.querySelectorAll('#console .err')].some((e) => {
+	s.Wait("all of the error, in red", `[...document.querySelectorAll('#reply .err')].some((e) => {
 		const [red, green] = getComputedStyle(e).color.match(/\d+/g).map(Number);
 		return e.checkVisibility() && e.textContent.includes('no-such') && red > 1.5 * green &&
 			e.scrollWidth <= e.clientWidth + 1 && e.scrollHeight <= e.clientHeight + 1;

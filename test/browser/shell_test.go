@@ -120,6 +120,7 @@ func TestTheTerminalStaysOpenAfterAReload(t *testing.T) {
 func TestOnlyTheLatestOutputOffersMoreCharacters(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
+	s.wants("lines")
 	s.Click("#input")
 	for _, next := range []string{"echo short", "clear", ""} {
 		s.Press(`printf 'a\n%0600d\n' 1` + "\r")

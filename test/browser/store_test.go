@@ -134,7 +134,7 @@ func TestTheStoreByKeyboardAlone(t *testing.T) {
 	s := led(t, three)
 	s.writes("put /a one", "put /a two", "put /b x")
 	s.tabTo("#tab-cluster")
-	s.Press(kb.ArrowRight + kb.ArrowRight + kb.ArrowRight)
+	s.Press(kb.ArrowRight)
 	s.See("#panel", "Read at")
 	s.readAt(2)
 	s.See("#panel output", "get --rev 2")

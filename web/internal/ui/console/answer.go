@@ -2,6 +2,7 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -37,6 +38,17 @@ func (a *answer) add(lines []wire.Line) {
 // isWide reports whether the answer has output in columns, which wrapping would make hard to read.
 func (a *answer) isWide() bool {
 	return slices.ContainsFunc(a.lines, func(l wire.Line) bool { return l.Kind == wire.LineOut || l.Kind == wire.LinePage })
+}
+
+// text returns the answer for a screen reader.
+func (a *answer) text() string {
+	var texts []string
+	for _, l := range a.lines {
+		if l.Kind != wire.LineTyped {
+			texts = append(texts, l.Text)
+		}
+	}
+	return strings.Join(texts, "\n")
 }
 
 // nodes returns the answer for a card that can be so many characters wide.

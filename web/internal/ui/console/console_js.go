@@ -218,7 +218,8 @@ func (c *Console) Print(lines []wire.Line) {
 	}
 
 	c.catchUp()
-	if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
+	announced := last.Kind == wire.LineErr || last.Kind == wire.LineOut
+	if announced {
 		c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
 	}
 	wanted := urgent || last.Kind == wire.LineErr || c.awaited
@@ -232,6 +233,9 @@ func (c *Console) Print(lines []wire.Line) {
 		c.showOutput(true)
 	case long || c.ShowsAnswer():
 		c.showCard(last.Kind == wire.LineErr)
+		if !announced && long { // It is help, a caution or a list of completions.
+			c.env.SetText("live", c.answer.text())
+		}
 	}
 }
 
