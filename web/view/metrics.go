@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/monitor"
@@ -94,12 +93,14 @@ func chart(s *readings.Chart, front int, from, to sim.Time) wire.Chart {
 func path(line []picture.Sample, from, to sim.Time, top int64) string {
 	var b []byte
 	for i, p := range line {
-		verb := byte('L')
-		if i == 0 || p.Gap {
-			verb = 'M'
+		x, y := boxWidth*(p.At-int64(from))/int64(max(to-from, 1)), boxHeight-boxHeight*p.Value/max(top, 1)
+		starts, ends := i == 0 || p.Gap, i == len(line)-1 || line[i+1].Gap
+		if starts {
+			b = fmt.Appendf(b, "M%d %d", x, y)
 		}
-		b = strconv.AppendInt(append(b, verb), boxWidth*(p.At-int64(from))/int64(max(to-from, 1)), 10)
-		b = strconv.AppendInt(append(b, ' '), boxHeight-boxHeight*p.Value/max(top, 1), 10)
+		if !starts || ends { // A point on its own is a line to itself, which a round cap shows as a dot.
+			b = fmt.Appendf(b, "L%d %d", x, y)
+		}
 	}
 	return string(b)
 }

@@ -112,7 +112,11 @@ func chartOf(m *wire.Metrics, name string) wire.Chart {
 // checkLines reads the paths again: every line begins with M, goes to the right, and stays in its box.
 func checkLines(t *testing.T, c *wire.Chart) {
 	t.Helper()
-	if c.Line == "" || strings.Count(c.Others, "M") != 2 {
+	pieces := 1
+	if strings.HasSuffix(c.Name, "p99") { // The disks are idle between startup and the load.
+		pieces = 2
+	}
+	if strings.Count(c.Line, "M") != pieces || strings.Count(c.Others, "M") != 2*pieces {
 		t.Errorf("%s has the line %q and others %q", c.Name, c.Line, c.Others)
 	}
 	for line := range strings.SplitSeq(strings.TrimPrefix(c.Line+c.Others, "M"), "M") {

@@ -37,7 +37,8 @@ func (a *answer) add(lines []wire.Line) {
 
 // isWide reports whether the answer has output in columns, which wrapping would make hard to read.
 func (a *answer) isWide() bool {
-	return slices.ContainsFunc(a.lines, func(l wire.Line) bool { return l.Kind == wire.LineOut || l.Kind == wire.LinePage })
+	isOutput := func(l wire.Line) bool { return l.Kind == wire.LineOut || l.Kind == wire.LinePage }
+	return slices.ContainsFunc(a.lines, isOutput)
 }
 
 // text returns the answer for a screen reader.
