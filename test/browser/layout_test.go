@@ -24,7 +24,7 @@ func TestTheStageDominatesTheSimulator(t *testing.T) {
 	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll(
 		'button, a, summary, input, select, textarea')]
 		.filter((e) => e.checkVisibility() && !e.closest('#stage, .skip')).map((e) => e.dataset.a ?? e.id)`)
-	const most = 28 + 3 + siteControls // the simulator's own; Drills, Present and Skip
+	const most = 29 + 3 + siteControls // the simulator's own; Drills, Present and Skip
 	if len(controls) > most {
 		t.Errorf("%d controls outside the stage, want at most %d: %q", len(controls), most, controls)
 	}
@@ -36,12 +36,52 @@ func TestTheConsoleLeavesRoomForTheStage(t *testing.T) {
 		s := open(t, settledRun, setting)
 		before := s.rect("#canvas")
 		s.enter("help")
+		s.ClickText("#reply button", "Open the console")
 		s.See("#lines", "crash")
 		s.Settle()
 		if after := s.rect("#canvas"); after.H < 0.55*before.H {
 			t.Errorf("%+v: the console shrinks the stage from %.0f to %.0f px", setting, before.H, after.H)
 		}
 	}
+}
+
+// laptopTabletAndPhone has a window for each layout of the page.
+var laptopTabletAndPhone = []drive.Setting{{Size: drive.Size{W: 1366, H: 650}}, {Size: drive.Size{W: 900, H: 700}},
+	{Phone: true, Size: drive.Size{W: 390, H: 664}}}
+
+func TestAFormLeavesThePictureItsSize(t *testing.T) {
+	t.Parallel()
+	for _, setting := range laptopTabletAndPhone {
+		s := open(t, settledRun, setting)
+		s.Settle()
+		before := s.rect("#canvas")
+		for _, button := range []string{"Write a key", "Partition"} {
+			s.ClickText("#tools button", button)
+			s.See("#sheet [type=submit]", "")
+			s.Settle()
+			if after := s.rect("#canvas"); after != before {
+				t.Errorf("%+v: %s changes the picture from %v to %v", setting, button, before, after)
+			}
+			s.Click("#sheet .close")
+		}
+	}
+}
+
+func TestTheWriteFormFollowsTheLeaderAndKeepsWhatWasEntered(t *testing.T) {
+	t.Parallel()
+	s := led(t, three)
+	leader := s.leader()
+	s.ClickText("#tools button", "Write a key")
+	s.See("#sheet .note", "Leader: "+leader)
+	s.Type("#op-key", "owner")
+	s.Wait("the rare fields to be folded", `!document.getElementById('op-prev').checkVisibility()`)
+	s.ClickText("#sheet summary", "More options")
+	s.Click("#op-prev")
+
+	s.enter("crash " + leader)
+	s.See("#sheet .note", "No leader")
+	s.Wait("the form to be as it was left", `document.getElementById('op-key').value === 'owner' &&
+		document.getElementById('op-prev').checked && document.querySelector('#sheet details').open`)
 }
 
 func TestFormsAndCardsCoverNothing(t *testing.T) {
@@ -139,7 +179,7 @@ func TestErrorsAreShownInFull(t *testing.T) {
 	t.Parallel()
 	s := open(t, settledRun, drive.Setting{Size: drive.Size{W: 900, H: 700}})
 	s.enter("etcdctl put --no-such-flag-with-a-name-that-is-much-too-long-for-one-line-of-the-console a b")
-	s.Wait("all of the error, in red", `[...document.querySelectorAll('#console .err')].some((e) => {
+	s.Wait("all of the error, in red", `[...document.querySelectorAll('#reply .err')].some((e) => {
 		const [red, green] = getComputedStyle(e).color.match(/\d+/g).map(Number);
 		return e.checkVisibility() && e.textContent.includes('no-such') && red > 1.5 * green &&
 			e.scrollWidth <= e.clientWidth + 1 && e.scrollHeight <= e.clientHeight + 1;
