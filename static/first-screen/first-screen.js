@@ -61,6 +61,7 @@ export class FirstScreen {
       const isDoubleClick = event.detail > 1 && button?.hasAttribute('data-press'); // It would crash two leaders.
       if (button && !isDoubleClick && !button.matches('[aria-disabled=true]')) this.#use(button);
     });
+    addEventListener('keydown', event => this.#stepByKey(event), { signal });
     listenForStrokes(this.#element, member => this.#press('split ' + member));
 
     onLanguage(code => {
@@ -114,6 +115,14 @@ export class FirstScreen {
 
     playback[command]();
     if (!button.getClientRects().length) this.#focusPlayback(command);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #stepByKey({ key, target, altKey, metaKey }) {
+    const isOurs = target === document.body || this.#element.contains(/** @type {Node} */ (target));
+    if (!isOurs || altKey || metaKey || !this.#entry.from) return;
+    if (key === 'ArrowRight') this.#projector.step(1);
+    if (key === 'ArrowLeft') this.#projector.step(-1);
   }
 
   /** @param {string} used the playback button that has just made way for others */

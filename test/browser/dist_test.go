@@ -101,7 +101,7 @@ func TestSingle(t *testing.T) {
 	address := "file://" + filepath.ToSlash(filepath.Join(dir, "single.html"))
 	first := firstVisit(t, address, drive.Setting{})
 	first.experiment("write")
-	first.ClickText(".fs-playback a", "Why?")
+	first.ClickText(".fs-playback a", "Take the lesson")
 	first.See("#drawer", "When is a write to etcd safe?")
 
 	s := scope{chromium.Open(t, address, drive.Setting{}), t}

@@ -78,6 +78,8 @@ func TestTheFirstScreenByHandAndKeyboard(t *testing.T) {
 	s.See(".fs-caption", "n2 is cut off")
 	s.Press(kb.Enter)
 	s.See(".fs-caption", "A teammate sends")
+	s.Press(kb.ArrowLeft)
+	s.See(".fs-caption", "n2 is cut off")
 }
 
 func TestTheFirstScreenByTouch(t *testing.T) {

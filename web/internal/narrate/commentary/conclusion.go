@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/verdict"
 )
 
@@ -43,7 +44,13 @@ func (c *Conclusion) add(line say.Line) {
 // OfWrite concludes the visitor's write, which was sent at an instant.
 func OfWrite(w *world.World, since sim.Time) Conclusion {
 	c := conclude(w, since)
-	if !(Write{Visitor}).Request(w).Applied {
+	if r := (Write{Visitor}).Request(w); !r.Applied {
+		if op := &r.Operation; op.Endpoint != 0 && story.HasTimedOut(op) { // The verdict says where it is held up.
+			name, asked := story.Subject(op)
+			timedOut := claim.All{asked, story.Answered(op)}
+			c.Findings = []say.Line{say.That(timedOut, "%s got no OK", name).Warn().
+				With(say.That(timedOut, "The request timed out, so you cannot know whether it will be saved."))}
+		}
 		return c
 	}
 

@@ -199,7 +199,10 @@ func (x Write) Replaced(w *world.World) Remark {
 	}
 
 	name, asked := story.Subject(&r.Operation)
+	holder := say.Hosts(r.Logged).All()[0] // A write that reached a second member would not have been discarded.
+	leader := say.HostOf(member(w, holder).Node().Lead())
+	follows := claim.All{claim.Is(holder, claim.Follows, leader), claim.AtLeast(leader, claim.Term, r.Term+1)}
 	had := claim.InLogs{Request: r.Operation.Request.ID, Members: r.Logged, Ever: true}
-	return Remark{Text: say.That(claim.All{asked, had, inLogs(r, 0)},
-		"The leader's log wins, so %v removes %s from its own and takes the leader's entries.", say.Hosts(r.Logged), name)}
+	return Remark{Text: say.That(follows, "%v was elected more recently, so %v follows it.", leader, holder).
+		And(say.That(claim.All{asked, had, inLogs(r, 0)}, "%v drops %s to make its log match.", holder, name))}
 }

@@ -44,7 +44,7 @@ func TestEachExperimentEndsWithItsVerdict(t *testing.T) {
 		"write":                   "A write is safe once a majority has it on disk. | replicas=3 is saved",
 		"crash":                   "Writes stopped for 1.",
 		"crash,crash":             "Without a majority, etcd cannot write. | No leader can be elected | No data was lost",
-		"crash,crash,write":       "Without a majority, etcd cannot write. | replicas=3 is still undecided",
+		"crash,crash,write":       "Without a majority, etcd cannot write. | replicas=3 got no OK",
 		"crash n2":                "The cluster can write with 2 of its 3 members. | n1 is still the leader",
 		"write,split,heal":        "majority could write. | replicas=9 is saved | replicas=7 was discarded",
 		"split n3,heal":           "majority could write. | replicas=8 is saved | replicas=6 was not stored",

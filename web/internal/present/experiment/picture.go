@@ -32,7 +32,8 @@ func membersOf(w *world.World, since sim.Time) (list []firstscreen.Member) {
 		if !m.Up() {
 			shown.Click = firstscreen.Button{Press: Restart + " " + h.String(), Label: tr.T("Restart %v", h)}
 		} else if kv, found, _ := m.Store().Get(key, 0); found {
-			shown.Value, shown.Stale = key+" = "+kv.Value, m.Store().Revision() < newest
+			shown.Value = key + " = " + kv.Value
+			shown.Stale = m.Store().Revision() < newest && h == isolated(w) // Any other is about to catch up.
 		}
 		if commentary.Leads(m) && m != w.Leader() {
 			shown.Note = tr.T("still thinks that it leads")

@@ -21,7 +21,7 @@ func (s *Scene) logs() h.Node {
 		}
 		table.Add(row)
 	}
-	return h.El("div", h.Class("fs-logs"), h.El("h3", title), table, s.legend())
+	return h.El("div", h.Class("fs-logs"), h.El("h3", title), table, s.legend(title))
 }
 
 func entry(e Entry) h.Node {
@@ -48,8 +48,9 @@ func stateName(s State) string {
 	}
 }
 
-// legend counts the copies of a write that is under way, or else explains the mark of an election.
-func (s *Scene) legend() h.Node {
+// legend counts the copies of a write that is under way, or else explains the mark of an election. A phone has no
+// room for the title above the logs, and shows it here when it can.
+func (s *Scene) legend(title string) h.Node {
 	line := h.El("div", h.Class("fs-legend"))
 	if c := s.Copies; c != nil {
 		for i := range c.Need {
@@ -61,7 +62,9 @@ func (s *Scene) legend() h.Node {
 
 	hasMark := func(m Member) bool { return slices.ContainsFunc(m.Log, func(e Entry) bool { return e.Elected }) }
 	if slices.ContainsFunc(s.Members, hasMark) {
-		line.With(h.El("i", h.Class("fs-mark")), tr.T("a new leader's first entry, which is empty"))
+		line.With(h.El("i", h.Class("fs-mark")), tr.T("a new leader took over here"))
+	} else {
+		line.Add(h.El("span", h.Class("fs-title"), h.Decorative(), title))
 	}
 	return line
 }

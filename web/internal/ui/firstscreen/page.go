@@ -68,9 +68,8 @@ func (s *Scene) playback() h.Node {
 	switch {
 	case s.Deed == "":
 	case s.Step == s.Steps:
-		row.With(button("data-do", "replay", h.Class("link"), h.El("span", h.Class("fs-wide"), tr.T("Replay step by step")),
-			h.El("span", h.Class("fs-narrow"), tr.T("Replay"))),
-			h.If(s.Lesson != "", lessonLink(s.Lesson, tr.T("Why?"))))
+		row.With(button("data-do", "replay", h.Class("link"), fitted(tr.T("Replay step by step"), tr.T("Replay"))),
+			h.If(s.Lesson != "", lessonLink(s.Lesson, fitted(tr.T("Take the lesson"), tr.T("Lesson")))))
 	default:
 		square := h.Class("quiet square")
 		row.With(
@@ -85,7 +84,12 @@ func (s *Scene) playback() h.Node {
 	return row
 }
 
-func lessonLink(id, label string) h.Node {
+// fitted returns a label, and a shorter one for phones.
+func fitted(long, short string) []h.Node {
+	return h.List(h.El("span", h.Class("fs-wide"), long), h.El("span", h.Class("fs-narrow"), short))
+}
+
+func lessonLink(id string, label any) h.Node {
 	return h.El("a", h.Attr("href", "./lessons/"+id+"/"), label)
 }
 
@@ -98,6 +102,5 @@ func onward() h.Node {
 	return h.El("nav", h.Class("fs-onward"), h.Label(tr.T("Go further")),
 		h.El("div", h.Class("fs-wide"), h.El("span", tr.T("What if")), questions),
 		h.El("details", h.Class("fs-narrow"), h.El("summary", tr.T("What if…")), questions),
-		button("data-do", "controls", h.Class("link"), h.El("span", h.Class("fs-wide"), tr.T("All views and controls")),
-			h.El("span", h.Class("fs-narrow"), tr.T("All controls"))))
+		button("data-do", "controls", h.Class("link"), fitted(tr.T("All views and controls"), tr.T("All controls"))))
 }

@@ -45,7 +45,7 @@ type Member struct {
 	Name  string
 	Role  Role
 	Value string // in its store; "" while it is down
-	Stale bool   // another member has a newer value
+	Stale bool   // it is cut off from members that have a newer value
 	Note  string
 	Side  string // how many members are on its side of a partition; only one of them says so
 	Click Button
