@@ -149,10 +149,19 @@ func (d *drawing) beside(id string, c Point, w float64) (Point, bool) {
 					cost += 80
 				}
 			}
-			if cost < least && !d.covers(box(p)) {
+			if cost < least && !d.covers(box(p)) && !d.obstructs(c, p) {
 				best, least = p, cost
 			}
 		}
 	}
 	return best, !math.IsInf(least, 1)
+}
+
+// obstructs reports whether the dots from a member to its pill would run through another member or a client.
+func (d *drawing) obstructs(member, pill Point) bool {
+	l := d.layout
+	return slices.ContainsFunc(l.Clients, func(c Box) bool { return c.cut(member, pill) }) ||
+		slices.ContainsFunc(l.Members, func(m Place) bool {
+			return m.At != member && toSegment(m.At, member, pill) < bodyRadius(l.R)
+		})
 }

@@ -5,6 +5,7 @@
 // writes the same shapes as a file. There are three steps: Arrange says where everything stands (layout.go, sides.go),
 // Draw says what it looks like (draw.go, member.go, client.go, server.go, link.go, region.go, message.go,
 // bundle.go, of what shape.go and text.go measure), and SVG writes it down (svg.go), or Strip
-// several of them (strip.go). Groups (stroke.go) reads a line that a person drew
+// several of them (strip.go). ArrangeSteady keeps the members in their seats during a partition (steady.go,
+// territory.go), and placer.go decides which labels get room. Groups (stroke.go) reads a line that a person drew
 // across the picture. Colours are CSS variables (palette.go), so that light and dark are the same drawing.
 package scene

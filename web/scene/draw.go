@@ -25,18 +25,23 @@ func namesOf(f *wire.Frame) (members, clients, servers []string) {
 }
 
 // Draw is the picture of a frame in a layout, in painting order: what comes later lies above. If the frame has
-// another partition than the layout, it first moves the members to their sides.
+// another partition than the layout, it first moves the members to their sides, unless the layout is steady.
 func Draw(f *wire.Frame, l *Layout) []Shape {
 	l.follow(f.Groups)
 	d := drawing{frame: f, layout: l, selected: selected(f)}
+	d.delays = d.chooseDelays()
 	d.shades()
 	d.headings()
 	d.links()
 	d.clientLinks()
-	d.members()
+
+	// From here on, the order is that of the placer's priorities.
+	badges := d.badges()
+	d.regionLabels()
+	d.sideBadges()
+	d.members(badges)
 	d.servers()
 	d.clients()
-	d.regionLabels()
 	d.cut()
 	d.latencies()
 	d.messages()

@@ -54,7 +54,9 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 		}
 	}
 
-	d.taken = append(d.taken, box)
+	if !d.claim(box, p.Name) {
+		return nil, p
+	}
 	x, y, fill, edge := box.X-p.At.X, box.Y-p.At.Y, "var(--panel)", "var(--edge)"
 	if held.Stale {
 		fill, edge = "var(--warn-soft)", "var(--warn)"
@@ -65,6 +67,36 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 		"stroke", edge), middle(label(x+box.W/2, y+box.H/2+4.3, text, "class", "mono", "font-size", "12",
 		"font-weight", "600", "fill", "var(--ink)"))}
 	return tag, p
+}
+
+// badges returns the badge of each member that has one.
+func (d *drawing) badges() map[string][]El {
+	badges := map[string][]El{}
+	for i := range d.frame.Members {
+		m := &d.frame.Members[i]
+		if at, ok := d.layout.Member(m.Name); ok {
+			badges[m.Name] = d.badge(m, at)
+		}
+	}
+	return badges
+}
+
+const badgeHeight = 16
+
+// badgeRoom is where a member's badge is, if it has one of the usual length.
+func (l *Layout) badgeRoom(at Point) Rect {
+	const width = 72
+	return Rect{at.X - width/2, at.Y - max(l.R, 22) - 2, width, badgeHeight}
+}
+
+func badgeWidth(word string) float64 { return textWidth(word, 12, true) + 10 }
+
+// badgeIn draws a badge in a box, for a shape that is at a point.
+func badgeIn(box Rect, at Point, word, fill string) []El {
+	x, y := box.X-at.X, box.Y-at.Y
+	return []El{
+		el("rect", "x", num(x), "y", num(y), "width", num(box.W), "height", num(box.H), "rx", "8", "fill", fill),
+		middle(label(x+box.W/2, y+12.2, word, "font-size", "12", "font-weight", "600", "fill", "var(--panel)"))}
 }
 
 // badge is a word on top of a member: its part in an election if the circle cannot say that, or else what is wrong with
@@ -88,13 +120,16 @@ func (d *drawing) badge(m *wire.Member, at Point) []El {
 		return nil
 	}
 
-	const height = 16
-	w, top := textWidth(word, 12, true)+10, -max(d.layout.R, 22)-2
-	x := min(max(at.X, w/2), d.layout.Size.W-w/2) - at.X
-	d.taken = append(d.taken, Rect{at.X + x - w/2, at.Y + top, w, height})
-	return []El{
-		el("rect", "x", num(x-w/2), "y", num(top), "width", num(w), "height", num(height), "rx", "8", "fill", fill),
-		middle(label(x, top+12.2, word, "font-size", "12", "font-weight", "600", "fill", "var(--panel)"))}
+	w, top := badgeWidth(word), d.layout.badgeRoom(at).Y
+	var boxes []Rect
+	for _, x := range [...]float64{at.X - w/2, at.X - w/4, at.X - 3*w/4} { // It may have to lean away from a neighbor.
+		boxes = append(boxes, Rect{min(max(x, 0), d.layout.Size.W-w), top, w, badgeHeight})
+	}
+	box, ok := d.claimFirst(boxes, m.Name)
+	if !ok {
+		return nil
+	}
+	return badgeIn(box, at, word, fill)
 }
 
 // roleInBadge reports whether a member is campaigning or is an old leader, and too small to say so itself. A

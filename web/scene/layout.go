@@ -20,6 +20,7 @@ type Layout struct {
 	Regions   []Region           // the sides of a partition, set by the caller before each Draw
 	Holdings  map[string]Holding // by member, likewise
 	Unelected []string           // the followers that campaigned in their term and did not win, likewise
+	Covered   float64            // how much of its bottom is out of sight, likewise; no label goes there
 
 	groups [][]string // the partition that it is laid out for
 	panels []panel
@@ -31,6 +32,10 @@ type Layout struct {
 	ties   map[tie]Shape
 
 	projected bool // it is laid out for a presentation
+
+	steady bool    // a partition does not rearrange it; only then does it have the fields below
+	seats  []Place // of the members while there is no partition
+	ground Rect    // what the clients and API servers leave to the members
 }
 
 // Place is where a member stands, and where its lines are.
@@ -85,12 +90,19 @@ func (l *Layout) arrange(members, clients, servers []string) {
 	l.Small = l.Size.W < smallWidth || height < smallHeight
 	l.Narrow = l.Size.W < narrowBelow && l.Size.W < 1.6*height
 	l.tiers = len(servers) > 0
+	if l.steady {
+		l.classifySteady(len(members) > 3 || l.tiers)
+	}
 	if sides := Sides(members, l.groups); len(sides) > 1 {
 		l.arrangeSides(sides, members, clients, servers)
 		return
 	}
 	free := l.placeServers(servers, l.placeClients(clients, len(members)))
-	for l.R = l.largest(len(members)); l.R > least && !l.placeMembers(members, free); l.R-- {
+	if l.steady {
+		l.fitRing(members, free)
+		return
+	}
+	for l.R = l.largest(len(members)); l.R > least && !l.placeMembers(members, free, l.labelSize(len(members))); l.R-- {
 		if l.R < cramped && !l.Bare {
 			l.Bare, l.R = true, l.largest(len(members))
 		}
@@ -136,7 +148,13 @@ func (l *Layout) placeClients(names []string, members int) Rect {
 			l.Clients = append(l.Clients, Box{name, Rect{x + float64(i)*(w+gap), free.Y - 6, w, h}})
 		}
 		used := h
-		if l.Size.H > 280 {
+		roomy := l.Size.H > 280
+		if l.steady {
+			used += groundMargin / 2 // The shading of a partition must not touch the cards.
+			free.H += margin - groundMargin
+			roomy = l.Size.H > steadySmall
+		}
+		if roomy {
 			used += 34 // for the name of a request on its short way
 		}
 		return Rect{free.X, free.Y + used, free.W, free.H - used}
@@ -168,17 +186,25 @@ func (l *Layout) placeClients(names []string, members int) Rect {
 
 // placeMembers puts the members on an ellipse within free. It tries how much room to leave for lines at its sides, and
 // takes what lets the fewest links run through lines. It reports whether everything has its place.
-func (l *Layout) placeMembers(names []string, free Rect) bool {
-	w, h := l.labelSize(len(names))
+func (l *Layout) placeMembers(names []string, free Rect, label Size) bool {
+	type margins struct{ left, right, up, down float64 }
+	w, h := label.W, label.H
+	rooms := []margins{{}, {0, 0, 0, h}, {0, w, 0, 0}, {0, w, 0, h}, {0, 0, h, h}, {0, w, h, h}}
+	if l.steady {
+		aside := max(w-2*l.R, 0) // for a label that leans outward
+		rooms = append(rooms, margins{0, aside, h, h}, margins{aside, aside, h, h}, margins{w, w, 0, 0})
+	}
+
 	best, least := []Place(nil), math.Inf(1)
-	for _, room := range []struct{ side, up, down float64 }{{}, {0, 0, h}, {w, 0, 0}, {w, 0, h}, {0, h, h}, {w, h, h}} {
+	for _, room := range rooms {
 		out := l.R + clear
-		at := Rect{free.X + out, free.Y + out + room.up, free.W - 2*out - room.side, free.H - 2*out - room.up - room.down}
+		at := Rect{free.X + out + room.left, free.Y + out + room.up, free.W - 2*out - room.left - room.right,
+			free.H - 2*out - room.up - room.down}
 		if at.W < 0 || at.H < 0 {
 			continue
 		}
 		l.Members = l.ring(names, at)
-		if cost := l.placeLabels(w, h) + (room.side+room.up+room.down)/40; cost < least {
+		if cost := l.placeLabels(w, h) + (room.left+room.right+room.up+room.down)/40; cost < least {
 			best, least = l.Members, cost
 		}
 	}
@@ -196,16 +222,16 @@ func (l *Layout) placeMembers(names []string, free Rect) bool {
 }
 
 // labelSize is the room for a member's notes: its role if that does not fit inside, and what it is waiting for.
-func (l *Layout) labelSize(members int) (w, h float64) {
+func (l *Layout) labelSize(members int) Size {
 	switch {
 	case l.Bare:
-		return 0, 0
+		return Size{}
 	case l.Small && (members > 3 || l.R < 36 || l.Narrow && l.Size.H < 340):
-		return 112, 18
+		return Size{112, 18}
 	case members > 4 || l.Small:
-		return 124, tallLabel
+		return Size{124, tallLabel}
 	}
-	return 140, tallLabel
+	return Size{140, tallLabel}
 }
 
 // ring places members at equal distances along an ellipse, and stretches it until they touch the sides of a box. There
@@ -215,7 +241,8 @@ func (l *Layout) ring(names []string, in Rect) []Place {
 	if high := 1.05 * in.W; in.H > high && n > 1 {
 		in.Y, in.H = in.Y+(in.H-high)/2, high
 	}
-	if wide := widest * in.H; in.W > wide && n > 1 && !l.Bare {
+	mayFlatten := l.Bare && (!l.steady || l.R <= least) // A flat ring has no clear sides.
+	if wide := widest * in.H; in.W > wide && n > 1 && !mayFlatten {
 		in.X, in.W = in.X+(in.W-wide)/2, wide
 	}
 	if n == 1 {
@@ -260,11 +287,16 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 		for k, c := range labelPlaces {
 			p := Place{m.Name, m.At, l.labelAt(m.At, c.side, w, h), c.side}
 			p.Label.Y += c.up * (10 - h/2)
-			if !l.freeForLabel(i, p.Label) || l.few() && l.rivals(&p) > 0 { // Smaller circles are better.
+			p.Label.X += c.lean * max(w/2-l.R/2, 0)
+			if c.lean != 0 && !l.steady || !l.suitsLabel(i, &p) { // Smaller circles are better.
 				continue
 			}
 			text, _, _ := labelBox(&p, 0.6*w, min(h, 36)) // what is there most of the time
-			if cost := float64(l.through(text)+10*l.rivals(&p)) + 0.05*float64(k); cost < least {
+			cost := float64(l.through(text, true)+10*l.rivals(&p)) + 0.05*float64(k)
+			if l.steady && !l.holds([]string{m.Name}, text.grown(h/4)) { // A partition's cut could run through it.
+				cost += 2
+			}
+			if cost < least {
 				best, least = p, cost
 			}
 		}
@@ -272,6 +304,31 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 		total += least
 	}
 	return total
+}
+
+// suitsLabel reports whether a member's label may have a place.
+func (l *Layout) suitsLabel(member int, p *Place) bool {
+	const corners = 6 // Text seldom reaches this far into the corners of its room.
+	if !l.freeForLabel(member, p.Label) || l.few() && l.rivals(p) > 0 {
+		return false
+	}
+	if !l.steady {
+		return true
+	}
+	middle := Point{p.Label.X + p.Label.W/2, p.Label.Y + p.Label.H/2}
+	facesInward := len(l.Members) > 3 && l.encloses(middle)
+	text := p.Label.grown(-corners)
+	return !facesInward && text.X >= l.ground.X-corners && l.through(text, false) == 0
+}
+
+// encloses reports whether a point is inside the ring. The members must be in clockwise order.
+func (l *Layout) encloses(p Point) bool {
+	for i, m := range l.Members {
+		if !left(m.At, l.Members[(i+1)%len(l.Members)].At, p) {
+			return false
+		}
+	}
+	return true
 }
 
 // rivals counts the other members that are so close to a label that it could be read as theirs.
@@ -285,11 +342,12 @@ func (l *Layout) rivals(p *Place) (n int) {
 	return n
 }
 
-// labelPlaces are where a member's lines may be: on which side, and whether above or below its middle there.
+// labelPlaces are where a member's lines may be: on which side, and how they are shifted along it.
 var labelPlaces = [...]struct {
-	side Side
-	up   float64
-}{{Below, 0}, {Above, 0}, {Right, 0}, {Right, 1}, {Right, -1}, {Left, 0}, {Left, 1}, {Left, -1}}
+	side     Side
+	up, lean float64
+}{{Below, 0, 0}, {Above, 0, 0}, {Right, 0, 0}, {Right, 1, 0}, {Right, -1, 0}, {Left, 0, 0}, {Left, 1, 0}, {Left, -1, 0},
+	{Below, 0, 1}, {Below, 0, -1}, {Above, 0, 1}, {Above, 0, -1}}
 
 // labelAt is the room for a member's lines on one of its sides.
 func (l *Layout) labelAt(at Point, side Side, w, h float64) Rect {
@@ -335,8 +393,8 @@ func (l *Layout) onClient(r Rect) bool {
 	return false
 }
 
-// through counts the links that run through a box: between members, and from each client to the member it begins with.
-func (l *Layout) through(r Rect) (n int) {
+// through counts the links that run through a box: between members and, if asked, from each client to its first member.
+func (l *Layout) through(r Rect, withClients bool) (n int) {
 	for i := range l.Members {
 		for j := range i {
 			if r.cut(l.Members[i].At, l.Members[j].At) {
@@ -345,7 +403,7 @@ func (l *Layout) through(r Rect) (n int) {
 		}
 	}
 	for i, c := range l.Clients {
-		if r.cut(l.exit(c.Rect), l.Members[i%len(l.Members)].At) {
+		if withClients && r.cut(l.exit(c.Rect), l.Members[i%len(l.Members)].At) {
 			n++
 		}
 	}

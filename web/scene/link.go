@@ -68,13 +68,16 @@ func (d *drawing) link(a, b Place) {
 	if k.cut == wire.CutBySplit {
 		return
 	}
-	if len(d.layout.panels) > 0 && d.layout.R <= cramped && k.cut == wire.NotCut && k.back == wire.NotCut {
+	inRows := len(d.layout.panels) > 0 && !d.layout.steady && d.layout.R <= cramped
+	if inRows && k.cut == wire.NotCut && k.back == wire.NotCut {
 		return // Lines through a row of members would look like a chain.
 	}
 	few := len(d.layout.Members) <= 5 || slices.ContainsFunc(d.frame.Groups, func(side []string) bool {
 		return len(side) <= 4 && slices.Contains(side, a.Name)
 	})
-	if !few && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone && k.cut != wire.CutByTLS {
+	broken := k.cut == wire.CutAlone || k.back == wire.CutAlone || k.cut == wire.CutByTLS
+	idle := !k.beats && !k.busy && !d.delays.hasLabel(a.Name, b.Name)
+	if !few && idle && !broken {
 		return // among many members, idle links would only be a tangle
 	}
 	d.add(d.layout.once(k, func() Shape { return lineOf(k, a.At, b.At) }))
@@ -285,50 +288,6 @@ func (d *drawing) brokenLink(id, from, to string, p *Path) {
 
 func stroked(p *Path, color string) El {
 	return el("path", "d", curve(p), "fill", "none", "stroke", color, "stroke-width", "1.6")
-}
-
-// latencies says what a person has set, at the ways that it is about: "200 ms", or for one direction "→ n2 80 ms".
-func (d *drawing) latencies() {
-	n := len(d.layout.Members)
-	for _, w := range d.frame.Slow {
-		if d.cutBy(w.From, w.To) == wire.CutBySplit ||
-			n > 3 && len(d.frame.Slow) >= n*(n-1) && !d.beats(w.From, w.To) && !d.beats(w.To, w.From) {
-			continue // When every link is slow, the leader's are enough to show it.
-		}
-		text := "→ " + w.To + " " + w.Takes
-		if slices.Contains(d.frame.Slow, wire.Way{From: w.To, To: w.From, Takes: w.Takes}) {
-			if w.From > w.To {
-				continue // it is said once
-			}
-			text = w.Takes
-		}
-		if at, ok := d.layout.textAt(w.From, w.To); ok {
-			width := textWidth(text, 12, false)
-			box := Rect{at.X - width/2, at.Y - 8, width, 16}
-			if slices.ContainsFunc(d.taken, box.Overlaps) && len(d.frame.Slow) >= n*(n-1) {
-				continue
-			}
-			d.taken = append(d.taken, box)
-			d.add(Shape{ID: LinkID(w.From, w.To) + "-latency", Layer: LayerLinks, Class: "latency", Body: []El{
-				middle(rim(label(at.X, at.Y+4, text, "font-size", "12", "fill", "var(--ink-2)")))}})
-		}
-	}
-}
-
-// textAt is the place for a text about a way: between members before its middle, where others cross it.
-func (l *Layout) textAt(from, to string) (Point, bool) {
-	a, ok := l.Member(from)
-	if b, both := l.Member(to); ok && both {
-		return between(a, b, 0.4), true
-	}
-	p := l.clientPath(from, to)
-	if p == nil {
-		p = l.clientPath(to, from)
-	}
-	if p == nil {
-		return Point{}, false
-	}
-	return p.Along(0.5), true
 }
 
 // clientPath is the way from a client to a member, or from or to an API server between them: it bends around what

@@ -9,24 +9,26 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// members draws the members. Only the leader is filled.
-func (d *drawing) members() {
+// members draws the members, with the badges that have found room. Only the leader is filled.
+func (d *drawing) members(badges map[string][]El) {
+	tags, rooms := map[string][]El{}, map[string]Place{}
+	for _, p := range d.layout.Members {
+		tags[p.Name], rooms[p.Name] = d.holding(p)
+	}
 	for i := range d.frame.Members {
 		m := &d.frame.Members[i]
-		k := slices.IndexFunc(d.layout.Members, func(p Place) bool { return p.Name == m.Name })
-		if k < 0 {
+		room, ok := rooms[m.Name]
+		if !ok {
 			continue
 		}
-		p := &d.layout.Members[k]
-		s := Shape{ID: m.Name, Layer: LayerMembers, Class: "member " + m.Role.String() + " glide", At: p.At}
 		r := d.layout.R
-		s.Body = append(s.Body, d.halo(m.Name, r+3))
-		s.Body = append(s.Body, portrait(m, r)...)
-		tag, rest := d.holding(*p)
-		s.Body = slices.Concat(s.Body, tag, d.badge(m, p.At), d.notes(m, &rest))
-		d.add(s)
+		d.add(Shape{ID: m.Name, Layer: LayerMembers, Class: "member " + m.Role.String() + " glide", At: room.At,
+			Body: slices.Concat([]El{d.halo(m.Name, r+3)}, portrait(m, r), tags[m.Name], badges[m.Name], d.notes(m, &room))})
 	}
 }
+
+// bodyRadius is that of a member without its timer.
+func bodyRadius(r float64) float64 { return r - min(7, r/5) }
 
 // clearance is the ring around a member that no pill may enter.
 const clearance = 9
@@ -88,7 +90,7 @@ func timer(m *wire.Member, r float64) []El {
 // follower a plain circle, candidate dashed, pre-candidate dotted, learner square, down grey.
 func body(m *wire.Member, r float64) []El {
 	const navy = "var(--leader)"
-	in := r - min(7, r/5)
+	in := bodyRadius(r)
 	if !m.Up {
 		return []El{el("circle", "r", num(in), "fill", "var(--soft)", "stroke", "var(--ink-3)", "stroke-width", "1.6",
 			"stroke-dasharray", "2 4")}
@@ -127,7 +129,7 @@ func inside(m *wire.Member, r float64) []El {
 			middle(label(0, 17, roleOf(m), "font-size", "12", "fill", roleInk))}
 	}
 	if !m.Up {
-		x := r * 0.62
+		x := max(r*0.62, 13) // It must not cover the name of a small member.
 		out = append(out, el("circle", "cx", num(x), "cy", num(-x), "r", "9", "fill", "var(--danger-ink)"),
 			el("path", "d", "M"+num(x-3.5)+" "+num(-x-3.5)+"l7 7m0-7l-7 7", "stroke", "var(--panel)", "stroke-width", "2",
 				"fill", "none"))
@@ -200,7 +202,9 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		return nil
 	}
 	box, x, anchor := labelBox(p, widest, lineHeight*float64(len(lines)))
-	d.taken = append(d.taken, box)
+	if !d.claim(box, m.Name) {
+		return nil
+	}
 	out := make([]El, len(lines))
 	for i, line := range lines {
 		style := []string{"font-size", num(size), "fill", ink, "text-anchor", anchor}

@@ -279,7 +279,7 @@ func makeOffsets() []offset {
 func (d *drawing) covers(r Rect) bool {
 	l := d.layout
 	r = Rect{r.X - 1, r.Y - 1, r.W + 2, r.H + 2}
-	if r.X < 2 || r.Y < l.top+2 || r.X+r.W > l.Size.W-2 || r.Y+r.H > l.Size.H-2 {
+	if r.X < 2 || r.Y < l.top+2 || r.X+r.W > l.Size.W-2 || r.Y+r.H > l.Size.H-l.Covered-2 {
 		return true
 	}
 	for i := range l.Members {
@@ -292,12 +292,7 @@ func (d *drawing) covers(r Rect) bool {
 			return true
 		}
 	}
-	for _, o := range d.taken {
-		if r.Overlaps(o) {
-			return true
-		}
-	}
-	return false
+	return d.isTaken(r)
 }
 
 // beak is where the arrow of a pill has its point, and its direction: where the line leaves the pill, or the middle of

@@ -2,8 +2,10 @@ package scene
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -24,7 +26,7 @@ func ArrangeIn(f *wire.Frame, box Rect) *Layout {
 	return l
 }
 
-// Suits reports whether ArrangeIn would return the same layout.
+// Suits reports whether ArrangeIn or ArrangeSteady, whichever made the layout, would return the same layout.
 func (l *Layout) Suits(f *wire.Frame, box Rect) bool {
 	return l.Size == Size{box.W, box.Y + box.H} && l.top == box.Y && l.projected == f.Story.Presenting &&
 		len(l.Members) == len(f.Members) && len(l.Clients) == len(f.Clients) && len(l.Servers) == len(f.Servers)
@@ -53,7 +55,7 @@ func (r *Region) colors() (fill, ink string) {
 // groundAt returns the color behind a point.
 func (l *Layout) groundAt(at Point) string {
 	for i := range l.panels {
-		if p := &l.panels[i]; p.near(at, 1) {
+		if p := &l.panels[i]; p.near(at, 1) && (!l.steady || l.holds(p.members, Rect{X: at.X, Y: at.Y})) {
 			fill, _ := l.regionOf(p).colors()
 			return fill
 		}
@@ -66,12 +68,18 @@ func (d *drawing) shades() {
 	for i := range d.layout.panels {
 		p := &d.layout.panels[i]
 		fill, _ := d.layout.regionOf(p).colors()
-		d.add(Shape{ID: "side " + p.members[0], Layer: LayerLinks, Class: "partition-side glide", At: Point{p.X, p.Y},
-			Body: []El{el("rect", "width", num(p.W), "height", num(p.H), "rx", num(min(20, p.W/8)), "fill", fill)}})
+		s := Shape{ID: "side " + p.members[0], Layer: LayerLinks, Class: "partition-side glide"}
+		if d.layout.steady {
+			s.Body = []El{el("path", "d", p.outline(), "fill", fill)}
+		} else {
+			s.At = Point{p.X, p.Y}
+			s.Body = []El{el("rect", "width", num(p.W), "height", num(p.H), "rx", num(min(20, p.W/8)), "fill", fill)}
+		}
+		d.add(s)
 	}
 }
 
-// regionLabels writes at the top of each panel whether its side has quorum.
+// regionLabels writes in each panel whether its side has quorum.
 func (d *drawing) regionLabels() {
 	for i := range d.layout.panels {
 		p := &d.layout.panels[i]
@@ -83,18 +91,87 @@ func (d *drawing) regionLabels() {
 		if region == nil {
 			continue
 		}
-		text, size := region.Label, 15.0
-		if textWidth(text, size, true) > p.W-20 {
-			size = 12.5
+		t := p.heading(region)
+		if d.layout.steady {
+			t = d.layout.titleIn(p, region)
 		}
-		if textWidth(text, size, true) > p.W-8 {
-			text = fit(cmp.Or(region.Brief, text), size, true, p.W)
+		if t.text == "" || !d.claim(t.box, "") {
+			continue
 		}
-		at, width := Point{p.X + p.W/2, p.Y + 23}, textWidth(text, size, true)
-		d.taken = append(d.taken, Rect{at.X - width/2, at.Y - 14, width, 18})
+		at := Point{t.box.X + t.box.W/2, t.box.Y + 14}
 		d.add(Shape{ID: "side label " + p.members[0], Layer: LayerCut, Class: "partition-side glide", At: at, Body: []El{
-			el("rect", "x", num(-width/2), "y", "-15", "width", num(width), "height", "21", "fill", fill),
-			middle(label(0, 0, text, "font-size", num(size), "font-weight", "600", "fill", ink))}})
+			el("rect", "x", num(-t.box.W/2), "y", "-15", "width", num(t.box.W), "height", "21", "fill", fill),
+			middle(label(0, 0, t.text, "font-size", num(t.size), "font-weight", "600", "fill", ink))}})
+	}
+}
+
+// title is the label of a side, with its font size and its place.
+type title struct {
+	text string
+	size float64
+	box  Rect
+}
+
+const largeTitle, smallTitle, titleHeight = 15, 12.5, 18
+
+// heading returns the title at the top of a panel.
+func (p *panel) heading(region *Region) title {
+	t := title{text: region.Label, size: largeTitle}
+	if textWidth(t.text, t.size, true) > p.W-20 {
+		t.size = smallTitle
+	}
+	if textWidth(t.text, t.size, true) > p.W-8 {
+		t.text = fit(cmp.Or(region.Brief, t.text), t.size, true, p.W)
+	}
+	width := textWidth(t.text, t.size, true)
+	t.box = Rect{p.X + (p.W-width)/2, p.Y + 9, width, titleHeight}
+	return t
+}
+
+// titleIn returns the longest title that hides nothing in a territory, or else the one that hides the least. It has no
+// text if none fits.
+func (l *Layout) titleIn(p *panel, region *Region) (best title) {
+	wordings := []title{{text: region.Label, size: largeTitle}, {text: region.Label, size: smallTitle},
+		{text: cmp.Or(region.Brief, region.Label), size: smallTitle}}
+	if l.Small {
+		wordings = wordings[1:]
+	}
+	least := math.Inf(1)
+	for _, t := range wordings {
+		s := l.titleSpot(p, Size{textWidth(t.text, t.size, true), titleHeight})
+		if hidden := math.Floor(s.cost / hiding); hidden < least {
+			t.box = s.box
+			best, least = t, hidden
+		}
+	}
+	return best
+}
+
+// sideBadges says which side each client and API server is on. In a steady layout they stay outside the sides.
+func (d *drawing) sideBadges() {
+	l := d.layout
+	if !l.steady {
+		return
+	}
+	machines := slices.Clone(l.Clients)
+	for _, s := range l.Servers {
+		machines = append(machines, Box{s.Name, Rect{X: s.At.X, Y: s.At.Y}.grown(l.Dial)})
+	}
+	for _, m := range machines {
+		i := l.panelOf(m.Name)
+		if i < 0 {
+			continue
+		}
+		const overlap = 4 // with the machine's outline
+		word := tr.T("%s's side", membernames.Names(d.frame.Names).In(l.panels[i].members[0]))
+		w := badgeWidth(word)
+		x := max(min(m.X+m.W-w-overlap, l.Size.W-w), 0)
+		below, above := Rect{x, m.Y + m.H - overlap, w, badgeHeight}, Rect{x, m.Y - badgeHeight + overlap, w, badgeHeight}
+		if box, ok := d.claimFirst([]Rect{above, below}, m.Name); ok {
+			_, ink := l.regionOf(&l.panels[i]).colors()
+			d.add(Shape{ID: m.Name + "-side", Layer: LayerCut, Class: "partition-side glide",
+				Body: badgeIn(box, Point{}, word, ink)})
+		}
 	}
 }
 
@@ -102,6 +179,9 @@ const cutID = "cut"
 
 // cutLines returns the lines between the panels.
 func (l *Layout) cutLines() (lines [][2]Point) {
+	if l.steady {
+		return l.borders()
+	}
 	half := l.panelGap() / 2
 	for i := 1; i < len(l.panels); i++ {
 		switch p, before := l.panels[i], l.panels[i-1]; {
@@ -124,9 +204,21 @@ func (d *drawing) cut() {
 	for _, line := range lines {
 		way += segment(line[0], line[1])
 	}
-	d.add(Shape{ID: cutID, Layer: LayerCut, Class: "cut", Title: tr.T("Heal the partition"), Body: append([]El{
-		el("path", "d", way, "fill", "none", "stroke", "var(--danger)", "stroke-width", "2.6", "stroke-dasharray", "5 7",
-			"stroke-linecap", "round")}, d.healPill(lines[0])...)})
+	line := el("path", "d", way, "fill", "none", "stroke", "var(--danger)", "stroke-width", "2.6",
+		"stroke-dasharray", "5 7", "stroke-linecap", "round")
+	s := Shape{ID: cutID, Layer: LayerCut, Class: "cut", Title: tr.T("Heal the partition")}
+	if d.layout.steady { // It may pass through labels, which have to stay above it.
+		d.add(Shape{ID: "border", Layer: LayerLinks, Class: "cut glide", Body: []El{line}})
+	} else {
+		s.Body = []El{line}
+	}
+	for _, line := range lines {
+		if pill := d.healPill(line); pill != nil {
+			s.Body = append(s.Body, pill...)
+			break
+		}
+	}
+	d.add(s)
 }
 
 // healPill puts the button as near the middle of a line as it can without covering anything.

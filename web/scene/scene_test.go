@@ -116,7 +116,7 @@ func TestLinesFitTheirRoom(t *testing.T) {
 			f := ring(n, 4)
 			l := ArrangeFrame(f, size)
 			d := drawing{frame: f, layout: l}
-			d.members()
+			d.members(nil)
 			for i, box := range d.taken {
 				if room := l.Members[i].Label; box.X < room.X-1 || box.Y < room.Y-1 || box.X+box.W > room.X+room.W+1 ||
 					box.Y+box.H > room.Y+room.H+1 {

@@ -152,11 +152,13 @@ func (d *drawing) dial(v *wire.Server, at Point) []El {
 			side := math.Copysign(r*0.75+8, 180-p.turn)
 			name.X, box.X = side, box.X-name.X+side
 		}
-		d.taken = append(d.taken, box)
 		out = append(out, el("path", "d", "M"+num(a.X)+" "+num(a.Y)+"L"+num(b.X)+" "+num(b.Y), "stroke", ink,
 			"stroke-width", "2"), el("circle", "cx", num(b.X), "cy", num(b.Y), "r", "4.5", "fill", fill, "stroke", ink,
-			"stroke-width", "2"), rim(label(name.X, name.Y+4, who, "font-size", "12", "font-weight", "700", "fill", text,
-			"text-anchor", anchor)))
+			"stroke-width", "2"))
+		if d.claim(box, v.Name) {
+			out = append(out, rim(label(name.X, name.Y+4, who, "font-size", "12", "font-weight", "700", "fill", text,
+				"text-anchor", anchor)))
+		}
 	}
 	return out
 }

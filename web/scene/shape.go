@@ -22,6 +22,9 @@ func (r Rect) Overlaps(o Rect) bool {
 	return r.X < o.X+o.W && o.X < r.X+r.W && r.Y < o.Y+o.H && o.Y < r.Y+r.H
 }
 
+// grown returns a box with a margin around it.
+func (r Rect) grown(by float64) Rect { return Rect{r.X - by, r.Y - by, r.W + 2*by, r.H + 2*by} }
+
 // near reports whether a box comes nearer to a point than d.
 func (r Rect) near(p Point, d float64) bool {
 	x, y := max(r.X-p.X, 0, p.X-r.X-r.W), max(r.Y-p.Y, 0, p.Y-r.Y-r.H)
@@ -102,7 +105,8 @@ type drawing struct {
 	layout   *Layout
 	selected string
 	shapes   []Shape
-	taken    []Rect // by lines, clients and pills: no pill may cover it
+	taken    []Rect // by labels, clients and pills; see placer.go
+	delays   delays
 }
 
 func (d *drawing) add(s Shape) { d.shapes = append(d.shapes, s) }

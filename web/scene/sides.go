@@ -11,6 +11,9 @@ import (
 type panel struct {
 	Rect
 	members, clients []string
+
+	cells []cell        // its shape in a steady layout, where Rect is the ground of all sides
+	spots map[Size]spot // for its title, likewise
 }
 
 const (
@@ -25,6 +28,10 @@ const (
 // follow lays out the machines again if the sides of the partition have changed.
 func (l *Layout) follow(groups [][]string) {
 	if slices.EqualFunc(l.groups, groups, slices.Equal) || len(l.Members) == 0 {
+		return
+	}
+	if l.steady {
+		l.reseat(groups)
 		return
 	}
 	var members, clients, servers []string

@@ -32,6 +32,8 @@ type Picture struct {
 	// Network is the layout of the members, clients and messages if the picture has them. It has the same origin and
 	// units as the picture. The wrapper gives them their menus and reads partition lines with it.
 	Network *scene.Layout
+	// RestingHeight is the height of the stage that Network was laid out for, if the view keeps it while that changes.
+	RestingHeight float64
 	// SelectMessage is set by a view that shows a message's details itself. A press on a message then makes this
 	// adjustment, with the message's ID as its number, instead of opening a menu.
 	SelectMessage *action.Adjust

@@ -4,7 +4,6 @@
 package cluster
 
 import (
-	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -29,30 +28,49 @@ func (m *Model) Draw(c *picture.Canvas) {
 		m.drawFigure(c)
 		return
 	}
-	network, log := m.divide(c)
-	if !c.IsNarrow() && network.H > 480 && len(c.Frame.Groups) == 0 {
-		rest := c.Heading(scene.Rect{X: c.Area.X, Y: c.Area.Y, W: network.W - c.Area.X, H: network.H}, tr.T("Cluster"),
-			m.subtitle(network.W-c.Area.X))
-		network = picture.Below(network, rest.Y-12)
-	} else if !c.IsNarrow() && network.H > 480 {
-		network = picture.Below(network, 12)
+	c.RestingHeight = m.restingHeight(c)
+	if isWide(c.Size.W, c.RestingHeight) {
+		m.drawWide(c)
+	} else {
+		m.drawStacked(c)
 	}
-	m.terse = m.Tuning != nil && network.W == c.Size.W
-	if m.Tuning != nil && (network.H > 340 || network.W == c.Size.W) {
-		box := scene.Rect{X: c.Area.X, W: network.W - 2*c.Area.X, H: slidersHeight - 6}
-		if network.W < c.Size.W {
-			network.H -= slidersHeight + 6
-			box.Y = network.Y + network.H
-		} else {
-			box.Y = log.Y + log.H - 22
-			c.Reach(box.Y + box.H - 10)
-		}
-		m.Tuning.offerSliders(c, box)
-	}
-	m.drawNetwork(c, network)
-	m.drawLogOnce(c, log)
 	m.summarize(c)
 	c.Controls = controls(c.Frame, m.Repairs)
+}
+
+// drawWide draws the network between its heading and the sliders, with the log beside it.
+func (m *Model) drawWide(c *picture.Canvas) {
+	network, log := m.divideWide(c)
+	if !c.IsNarrow() && network.H > minHeightForHeading {
+		// The canvas's own top margin depends on its present height.
+		top, width := min(network.H/24, 28), network.W-c.Area.X
+		rest := c.Heading(scene.Rect{X: c.Area.X, Y: top, W: width}, tr.T("Cluster"), m.subtitle(width))
+		network = picture.Below(network, rest.Y-12)
+	}
+	if m.Tuning != nil && network.H > minHeightForSliders {
+		network.H -= slidersHeight + 6
+		box := scene.Rect{X: c.Area.X, Y: network.Y + network.H, W: network.W - 2*c.Area.X, H: slidersHeight - 6}
+		if box.Y+box.H <= c.Size.H {
+			m.Tuning.offerSliders(c, box)
+		}
+	}
+	c.FreePlay = m.Tuning != nil
+	m.terse = false
+	m.drawNetwork(c, network)
+	m.drawLogOnce(c, log)
+}
+
+// drawStacked draws the network, the log and the sliders from top to bottom.
+func (m *Model) drawStacked(c *picture.Canvas) {
+	network, log := m.divideStacked(c)
+	m.terse = m.Tuning != nil
+	m.drawNetwork(c, network)
+	m.drawLogOnce(c, log)
+	if m.Tuning != nil {
+		box := scene.Rect{X: c.Area.X, Y: m.drawn.bottom + 4, W: c.Area.W, H: slidersHeight - 6}
+		c.Reach(box.Y + box.H - 10)
+		m.Tuning.offerSliders(c, box)
+	}
 }
 
 // summarize replaces a caption about entries that a load has pushed out of sight, or that pass too quickly to find.
@@ -82,41 +100,6 @@ func (m *Model) summarize(c *picture.Canvas) {
 	}
 }
 
-// divide returns the boxes of the network and of the log.
-func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
-	size := c.Size
-	if size.W >= 620 && size.W > 1.2*size.H {
-		share := min(max(0.52, 630/size.W), 0.62)
-		if len(c.Frame.Servers) > 0 || len(c.Frame.Members) > 5 {
-			share = max(share, 0.56)
-		}
-		network = scene.Rect{W: size.W * share, H: size.H}
-		left := network.W + c.Area.X*0.75
-		c.Line(network.W, c.Area.Y, network.W, size.H-c.Area.Y, picture.Paint{Stroke: picture.Rule, Width: 1})
-		log = scene.Rect{X: left, Y: c.Area.Y, W: c.Area.X + c.Area.W - left, H: c.Area.H}
-
-		// The count of acknowledgments wraps beside its dots in a narrow log.
-		const countWidth, dotWidth, mostLines = 380, 17, 4
-		lines := min(math.Ceil(countWidth/max(log.W-dotWidth*float64(m.Voters+1), 1)), mostLines)
-		log.H -= (lines - 1) * picture.Note.LineHeight()
-		return network, log
-	}
-	rows, reserved := float64(len(c.Frame.Members)), 0.0
-	logHeight := min(rows*50, max(rows*leastRow, 0.16*size.H)) + logMargins
-	if m.Tuning != nil {
-		reserved = slidersHeight - 34
-	}
-	least := 230 + 12*rows
-	if sides := float64(len(c.Frame.Groups)); sides > 0 {
-		least, logHeight = least+12*rows, logHeight+(sides-1)*sideGap
-	}
-	if len(c.Frame.Servers) > 0 {
-		least += 70
-	}
-	network = scene.Rect{W: size.W, H: max(size.H-logHeight-reserved-10, min(least, size.H))}
-	return network, scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: logHeight}
-}
-
 func (m *Model) subtitle(width float64) string {
 	if m.Voters == 1 {
 		return tr.T("With one member, any failure stops the cluster.")
@@ -131,14 +114,24 @@ func (m *Model) subtitle(width float64) string {
 
 // drawNetwork keeps the previous layout if it can, because that remembers where the messages' labels were.
 func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
-	legible := box.H > 160
+	const minHeightForLegend = 160
+	legendAt, legible := box.Y+box.H-10, box.H > minHeightForLegend
+	arrange, reserved := scene.ArrangeIn, 10.0
+	if c.Figure == nil {
+		arrange, reserved = scene.ArrangeSteady, legendHeight
+		legendAt = box.Y + box.H - legendHeight/2
+	}
 	if legible {
-		box.H -= 10 // for the legend
+		box.H -= reserved
 	}
 	if c.Previous != nil && c.Previous.Network != nil && c.Previous.Network.Suits(c.Frame, box) {
 		c.Network = c.Previous.Network
 	} else {
-		c.Network = scene.ArrangeIn(c.Frame, box)
+		c.Network = arrange(c.Frame, box)
+	}
+	if c.Figure == nil {
+		c.Network.Covered = max(box.Y+box.H-c.Size.H, 0)
+		legible = legible && legendAt+legendHeight/2 <= c.Size.H
 	}
 	c.Network.Regions = c.Network.Regions[:0]
 	for _, side := range c.Frame.Groups {
@@ -180,7 +173,7 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 			legend = tr.T("Each member shows its value of “%s”.", m.Key)
 		}
 		c.Begin("legend")
-		c.WriteIn(box.W/2, box.Y+box.H, box.W-16, legend, picture.Small.Centered())
+		c.WriteIn(box.W/2, legendAt, box.W-16, legend, picture.Small.Centered())
 	}
 }
 

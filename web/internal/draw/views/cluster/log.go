@@ -20,6 +20,12 @@ const (
 	logHead    = 42.0 // for the terms and the indexes
 	logMargins = logHead + 50
 
+	// A dense log is for a phone, where seeing every row matters more than room to breathe.
+	denseRow     = 18.0
+	denseHead    = 34.0
+	denseSideGap = 6.0
+	commitHeight = 22.0 // of the label below the rows
+
 	logGutter       = 42 // the width of the members' circles, left of the cells
 	appliedGap      = 14 // between the cells and the column of applied values
 	maxLogRow       = 98
@@ -55,11 +61,15 @@ func (m *Model) drawLogOnce(c *picture.Canvas, box scene.Rect) {
 type grid struct {
 	left, top     float64   // of the first cell
 	width, height float64   // from one cell to the next
+	head          float64   // the height above it, for the terms and the indexes
 	skip, columns int       // how many of the model's cells are left out, and how many columns there is room for
 	applied       float64   // the width of the column of applied values; 0: there is no room for it
 	tops          []float64 // of each row
 	order         []int     // the rows from top to bottom
 }
+
+// indexes returns the middle of the line of indexes.
+func (g *grid) indexes() float64 { return g.top - 10 + (logHead-g.head)/4 }
 
 func (g *grid) cell(row, column int) scene.Rect {
 	gap := min(max(g.height/4-5, 3), 26)
@@ -87,22 +97,28 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 		names = append(names, m.Rows[i].Name)
 	}
 	sides := scene.Sides(names, c.Frame.Groups)
-	if c.Has("log") && !c.Fits() && len(sides) == len(c.Frame.Groups) { // Without a network to match, rows stay put.
+	matchesPanels := c.Figure != nil && (!c.Has("log") || c.Fits())
+	if !matchesPanels && len(sides) == len(c.Frame.Groups) { // As few rows as possible change places.
 		order.Sort(sides, slices.Compare)
 	}
 
-	free := box.H - logMargins - float64(len(sides)-1)*sideGap
-	g := grid{left: box.X + logGutter + c.NameRoom(), height: min(max(free/rows, leastRow), maxLogRow),
-		tops: make([]float64, len(m.Rows))}
+	g := grid{left: box.X + logGutter + c.NameRoom(), head: logHead, tops: make([]float64, len(m.Rows))}
+	cuts, gap := float64(len(sides)-1), sideGap
+	free := box.H - logMargins - cuts*gap
+	g.height = min(max(free/rows, leastRow), maxLogRow)
 	g.top = box.Y + logHead + max(free-rows*g.height, 0)/2
+	if free < rows*leastRow && (c.Figure == nil || c.Tight) {
+		g.head, gap = denseHead, denseSideGap
+		g.height = min(max((box.H-denseHead-cuts*gap-commitHeight)/rows, denseRow), leastRow)
+		g.top = box.Y + denseHead
+	}
 	bottom := g.top
 	for i, side := range sides {
 		if i > 0 && i < len(c.Frame.Groups) { // Members that joined later are on no side, so they get no cut.
 			c.BeginAt("log cut "+side[0], box.X, bottom)
-			c.Line(box.X, bottom+sideGap/2, box.X+box.W, bottom+sideGap/2, picture.Paint{Stroke: picture.Bad, Width: 2,
-				Dashed: true})
+			c.Line(box.X, bottom+gap/2, box.X+box.W, bottom+gap/2, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
 			c.Shapes[len(c.Shapes)-1].Layer = scene.LayerCut // above the shaded column
-			bottom += sideGap
+			bottom += gap
 		}
 		for _, name := range side {
 			row := slices.Index(names, name)
@@ -189,24 +205,24 @@ func (m *Model) shown(g *grid) (indexes []uint64) {
 
 func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom float64) {
 	if k := m.column(g, m.Count.Entry); m.Count.Entry > m.Commit && !m.Unsafe && k >= 0 && k < g.columns {
-		first := g.cell(0, k)
+		first, top := g.cell(0, k), g.top-g.head/2+1
 		m.begin(c, "pending", first.X, g.top)
-		c.Box(scene.Rect{X: first.X - 3, Y: g.top - 20, W: first.W + 6, H: bottom - g.top + 22}, 8,
+		c.Box(scene.Rect{X: first.X - 3, Y: top, W: first.W + 6, H: bottom - top + 2}, 8,
 			picture.Paint{Fill: picture.DataSoft})
 	}
 	c.Begin("log head")
-	c.WriteIn(g.left-logGutter, g.top-10, logGutter, corner, picture.Small)
+	c.WriteIn(g.left-logGutter, g.indexes(), logGutter, corner, picture.Small)
 	if m.startup(g) {
 		first := g.cell(0, 0)
-		c.Write(first.X+first.W/2, g.top-10, "1–"+text.Decimal(int64(m.First-1)), picture.Tick.Centered())
+		c.Write(first.X+first.W/2, g.indexes(), "1–"+text.Decimal(int64(m.First-1)), picture.Tick.Centered())
 	}
 	if g.applied > 0 {
-		c.WriteIn(g.cell(0, g.columns).X+18, g.top-10, g.applied, tr.T("last applied"), picture.Small)
+		c.WriteIn(g.cell(0, g.columns).X+18, g.indexes(), g.applied, tr.T("last applied"), picture.Small)
 	}
 	for _, index := range m.shown(g) {
 		cell, number := g.cell(0, m.column(g, index)), text.Decimal(int64(index))
 		m.begin(c, "index "+m.id(m.column(g, index), index), cell.X, g.top)
-		c.Write(cell.X+cell.W/2, g.top-10, number, picture.Tick.Centered())
+		c.Write(cell.X+cell.W/2, g.indexes(), number, picture.Tick.Centered())
 	}
 }
 
@@ -246,8 +262,8 @@ func (m *Model) drawTerms(c *picture.Canvas, g *grid) {
 		for n < len(rest) && slices.Equal(m.termsAt(rest[n]), terms) {
 			n++
 		}
-		band := scene.Rect{X: g.cell(0, m.column(g, rest[0])).X, Y: g.top - logHead + 1, W: float64(n)*g.width - cellGap,
-			H: 19}
+		band := scene.Rect{X: g.cell(0, m.column(g, rest[0])).X, Y: g.top - g.head + 1, W: float64(n)*g.width - cellGap,
+			H: g.head/2 - 2}
 		rest = rest[n:]
 		if terms == nil || m.Unsafe {
 			continue
@@ -268,14 +284,20 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 	row, first := &m.Rows[i], g.cell(i, 0)
 	middle := first.Y + first.H/2
 	c.BeginAt("row "+row.Name, box.X, first.Y)
-	c.WideMember(box.X+17, middle, min(17, g.height/2-1.5), c.NameRoom(), row.Name, row.Role)
+	radius := min(17, g.height/2-1.5)
+	stretch := 3 * max(leastRow/2-1.5-radius, 0) // A circle of this size would be too narrow for the name.
+	c.WideMember(box.X+17-stretch/2, middle, radius, c.NameRoom()+stretch, row.Name, row.Role)
 	switch shown := m.shown(g); {
 	case i < len(c.Frame.Members) && c.Frame.Members[i].Stranger:
 		c.WriteIn(first.X, middle, box.X+box.W-first.X, tr.T("separate cluster"), picture.Small)
 	case m.startup(g) && row.Last == 0:
 		c.WriteIn(first.X+first.W/2, middle, first.W, tr.T("empty log"), picture.Small.Centered())
 	case !m.startup(g) && len(shown) > 0 && row.Last > 0 && row.Cells[shown[0]-m.First].State == Absent:
-		row.DrawBehind(c, first.X, middle, g.width*float64(g.columns)-2*cellGap)
+		empty := slices.IndexFunc(shown, func(index uint64) bool { return row.Cells[index-m.First].State != Absent })
+		if empty < 0 { // No later entry is in flight.
+			empty = g.columns
+		}
+		row.DrawBehind(c, first.X, middle, g.width*float64(empty)-2*cellGap)
 	case m.startup(g):
 		c.Box(first, 7, picture.Paint{Fill: picture.Soft, Stroke: picture.Rule, Width: 1})
 		c.WriteIn(first.X+first.W/2, middle, first.W-6, tr.T("startup"), picture.Small.Centered())

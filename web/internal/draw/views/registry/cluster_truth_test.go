@@ -1,6 +1,8 @@
 package registry_test
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -16,10 +18,12 @@ func TestASidesLabelIsOnThatSide(t *testing.T) {
 	for height := 380.0; height <= 640; height += 10 {
 		p := u.draw(scene.Size{W: 390, H: height})
 		for name, want := range map[string]string{"n1": "has quorum", "n3": "no quorum"} {
-			side, label := boxOf(shapeOf(p, "side "+name), 0), shapeOf(p, "side label "+name)
-			at, _ := p.Network.Member(name)
-			if !strings.Contains(textOf(label), want) || !side.Overlaps(scene.Rect{X: at.X, Y: at.Y}) ||
-				!side.Overlaps(scene.Rect{X: label.At.X, Y: label.At.Y}) {
+			label := shapeOf(p, "side label "+name)
+			distance := func(m scene.Place) float64 { return math.Hypot(m.At.X-label.At.X, m.At.Y-label.At.Y) }
+			nearest := slices.MinFunc(p.Network.Members, func(a, b scene.Place) int {
+				return cmp.Compare(distance(a), distance(b))
+			})
+			if !strings.Contains(textOf(label), want) || (nearest.Name == "n3") != (name == "n3") {
 				t.Errorf("at a height of %v, %s is not on the side that says %q", height, name, want)
 			}
 		}
