@@ -242,7 +242,11 @@ func (l *Layout) ring(names []string, in Rect) []Place {
 		in.Y, in.H = in.Y+(in.H-high)/2, high
 	}
 	mayFlatten := l.Bare && (!l.steady || l.R <= least) // A flat ring has no clear sides.
-	if wide := widest * in.H; in.W > wide && n > 1 && !mayFlatten {
+	wide := widest * in.H
+	if l.steady && n == 2 { // They are side by side, so the height says nothing about their distance.
+		wide = max(wide, in.W/2)
+	}
+	if in.W > wide && n > 1 && !mayFlatten {
 		in.X, in.W = in.X+(in.W-wide)/2, wide
 	}
 	if n == 1 {

@@ -16,6 +16,7 @@ type Region struct {
 	Label   string
 	Quorum  bool
 	Brief   string // replaces a Label that does not fit
+	Count   string // replaces a Brief that does not fit either; may be ""
 }
 
 // ArrangeIn lays out a frame at its natural size, in a box that starts at the left edge of a larger picture.
@@ -133,11 +134,17 @@ func (p *panel) heading(region *Region) title {
 func (l *Layout) titleIn(p *panel, region *Region) (best title) {
 	wordings := []title{{text: region.Label, size: largeTitle}, {text: region.Label, size: smallTitle},
 		{text: cmp.Or(region.Brief, region.Label), size: smallTitle}}
+	if region.Count != "" {
+		wordings = append(wordings, title{text: region.Count, size: smallTitle})
+	}
 	if l.Small {
 		wordings = wordings[1:]
 	}
 	least := math.Inf(1)
 	for _, t := range wordings {
+		if t.text == region.Count && best.text != "" { // It says too little to be worth a better place.
+			break
+		}
 		s := l.titleSpot(p, Size{textWidth(t.text, t.size, true), titleHeight})
 		if hidden := math.Floor(s.cost / hiding); hidden < least {
 			t.box = s.box

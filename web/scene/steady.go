@@ -18,6 +18,9 @@ func ArrangeSteady(f *wire.Frame, box Rect) *Layout {
 	return l
 }
 
+// IsSteady reports whether ArrangeSteady made the layout.
+func (l *Layout) IsSteady() bool { return l.steady }
+
 const (
 	phoneBelow  = 440
 	steadySmall = 360 // in place of smallHeight

@@ -15,7 +15,8 @@ type Canvas struct {
 	Previous *Picture // what the same view drew last, or nil; set only while the view draws
 	Figure   *Figure  // nil in the simulator
 
-	// Tight asks the view for its lowest layout, because the usual one is too tall for a projector.
+	// Tight asks the view for its lowest layout, because the usual one is too tall for a projector, or for a
+	// lesson on a phone.
 	Tight bool
 	// Zoomed is set by a view that the user has stretched. Shrinking it to fit a projector would undo that.
 	Zoomed bool
@@ -39,7 +40,7 @@ func newScaled(frame *wire.Frame, size scene.Size, previous *Picture, scale floa
 	c := &Canvas{Frame: frame, Previous: previous}
 	c.Scale = scale
 	c.Size = scene.Size{W: size.W / c.Scale, H: size.H / c.Scale}
-	side, top := 32.0, min(max(c.Size.H/24, 10), 28)
+	side, top := 32.0, TopMargin(c.Size.H)
 	if c.IsNarrow() {
 		side, top = 14, 12
 	}
@@ -47,6 +48,9 @@ func newScaled(frame *wire.Frame, size scene.Size, previous *Picture, scale floa
 	c.Begin("ground")
 	return c
 }
+
+// TopMargin returns the margin of a whole view that is not narrow, at a height.
+func TopMargin(height float64) float64 { return min(max(height/24, 10), 28) }
 
 // IsNarrow reports whether the parts of a view have to be stacked.
 func (c *Canvas) IsNarrow() bool {

@@ -51,9 +51,9 @@ func (c *Canvas) Has(option string) bool {
 }
 
 // Introduce is Heading for the heading of a whole view. In a figure, the text around it does that, and a lesson
-// needs only the title, as does a tight layout.
+// needs only the title, as does a tight layout. A tight lesson has no room even for that.
 func (c *Canvas) Introduce(box scene.Rect, title, explanation string) scene.Rect {
-	if c.Figure != nil && !c.Fits() {
+	if c.Figure != nil && (!c.Fits() || c.Tight) {
 		return box
 	}
 	if c.Tight {

@@ -87,24 +87,46 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 		readable = LeastProjected(size)
 	}
 
-	for ; ; scale, previous = max(smaller(scale, readable), leastScale), nil {
+	// On a phone, the text is as small as it may be, so the view gets its tight layout before it shrinks.
+	mayTighten := size.W < NarrowFigure && !f.Story.Presenting
+	tight := previous != nil && f.Playback.Playing && previous.tightIn == size
+	for ; ; previous = nil {
 		foot := 0.0
 		if room.Figure.Foot != nil {
 			foot = room.Figure.Foot(size.W / scale)
 		}
-		c := NewFigure(f, scene.Size{W: size.W / scale, H: max(size.H/scale-foot, 1)}, previous, *room.Figure).fill(view)
-		if (c.Size.H+foot)*scale <= size.H+maxOverflow || scale == leastScale {
-			c = centered(c, view)
-			c.Scale, c.Size.H = scale, max(c.Size.H+foot, size.H/scale)
-			c.Scroll = nil
-			c.Controls = nil
-			c.More = nil
-			if !room.Figure.Draggable {
-				c.Handle = nil
-			}
-			return c
+		c := NewFigure(f, scene.Size{W: size.W / scale, H: max(size.H/scale-foot, 1)}, previous, *room.Figure)
+		if tight {
+			c.tighten(size)
 		}
+		c.fill(view)
+
+		fits := (c.Size.H+foot)*scale <= size.H+maxOverflow
+		if !fits && mayTighten && !tight {
+			tight = true
+			continue
+		}
+		if !fits && scale > leastScale {
+			scale = max(smaller(scale, readable), leastScale)
+			continue
+		}
+
+		c = centered(c, view)
+		c.Scale, c.Size.H = scale, max(c.Size.H+foot, size.H/scale)
+		c.Scroll = nil
+		c.Controls = nil
+		c.More = nil
+		if !room.Figure.Draggable {
+			c.Handle = nil
+		}
+		return c
 	}
+}
+
+// tighten asks a figure for its lowest layout in a room.
+func (c *Canvas) tighten(room scene.Size) {
+	const top = 8
+	c.Tight, c.tightIn, c.Area.Y = true, room, top
 }
 
 // centered draws a figure again, lower down, if it has left much of its room empty. It does not sink while it plays.
@@ -118,6 +140,9 @@ func centered(c *Canvas, view func(*Canvas)) *Canvas {
 		return c
 	}
 	lower := NewFigure(c.Frame, scene.Size{W: c.Size.W, H: c.room}, c.Previous, *c.Figure)
+	if c.Tight {
+		lower.tighten(c.tightIn)
+	}
 	lower.inset, lower.Area.Y = inset, lower.Area.Y+inset
 	return lower.fill(view)
 }

@@ -26,29 +26,37 @@ func Draw(view func(*picture.Canvas), options []string, f *wire.Frame, size scen
 	if f.Card != nil && f.Card.Directed != nil {
 		d = f.Card.Directed
 	}
-	p := drawWith(view, options, f, d, size, previous)
-	if !f.Story.Presenting {
+	p := drawWith(view, options, f, d, size, previous, true)
+	least := 1.0
+	if f.Story.Presenting {
+		least = picture.LeastProjected(size)
+	} else if size.W >= picture.NarrowFigure {
 		return p
 	}
 
-	// The back row has to read a projector, so older commands and then the meters give way before the text shrinks.
-	least, brief := picture.LeastProjected(size), *d
-	for p.Scale < least && len(brief.Recent) > 0 {
+	// The back row has to read a projector, and a phone's text is small already. So older commands, the card that holds
+	// them and then the meters give way before the text shrinks.
+	brief := *d
+	for p.Scale < least && len(brief.Recent) > 1 {
 		brief.Recent = brief.Recent[1:]
-		p = drawWith(view, options, f, &brief, size, previous)
+		p = drawWith(view, options, f, &brief, size, previous, true)
+	}
+	if p.Scale < least {
+		brief.Recent = nil
+		p = drawWith(view, options, f, &brief, size, previous, false)
 	}
 	if p.Scale < least {
 		brief.Meters = nil
-		p = drawWith(view, options, f, &brief, size, previous)
+		p = drawWith(view, options, f, &brief, size, previous, false)
 	}
 	return p
 }
 
 func drawWith(view func(*picture.Canvas), options []string, f *wire.Frame, d *wire.Directed, size scene.Size,
-	previous *picture.Picture) *picture.Picture {
+	previous *picture.Picture, hasCard bool) *picture.Picture {
 	foot := func(width float64) float64 {
 		box := column(width)
-		return metersHeight(d.Meters, box.W) + layOutTerminal(f, d, box.W).height()
+		return metersHeight(d.Meters, box.W) + layOutTerminal(f, d, box.W, hasCard).height()
 	}
 	c := picture.Draw(view, f, picture.Room{Size: size, Figure: &picture.Figure{Options: options, Since: f.Lesson.Since,
 		Draggable: offered(d, Handle) != nil, Wider: wider(f, options), Foot: foot}}, previous)
@@ -58,7 +66,7 @@ func drawWith(view func(*picture.Canvas), options []string, f *wire.Frame, d *wi
 	box.Y, c.Spots = c.Size.H-foot(c.Size.W), nil
 	drawMeters(c, d.Meters, box)
 	box.Y += metersHeight(d.Meters, box.W)
-	layOutTerminal(f, d, box.W).draw(c, box)
+	layOutTerminal(f, d, box.W, hasCard).draw(c, box)
 	mention(c, words)
 	offer(c, d)
 	return &c.Picture

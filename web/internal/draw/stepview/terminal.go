@@ -37,7 +37,7 @@ type span struct {
 
 var code = picture.Code.Sized(12.5)
 
-func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
+func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64, hasCard bool) *terminal {
 	t := &terminal{width: width - 2*padding - 6}
 	if f.Lesson.Page == 0 || f.Lesson.Step == wire.Explain {
 		return t
@@ -48,7 +48,7 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 			t.prompt = tr.T("Choose a command…")
 		}
 	}
-	if f.Story.Presenting && len(d.Recent) == 0 {
+	if !hasCard || f.Story.Presenting && len(d.Recent) == 0 {
 		return t
 	}
 	if t.prompt == "" {

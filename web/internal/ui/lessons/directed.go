@@ -33,7 +33,8 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 		p.where = tr.T("Lesson %d of %d", place, of) + " · " + p.where
 	}
 	p.buttons = h.List(h.If(l.Step > wire.Predict, backButton(true)), p.buttons)
-	p.more = []any{x.Lists.allLessons(), h.List(p.more...), quiet(explore, tr.T("Explore"))}
+	p.more = []any{x.Lists.allLessons(), h.List(p.more...),
+		h.Button(explore, h.Class("quiet detour"), tr.T("Explore"))}
 	return h.List(p.nodes(),
 		// The style sheet puts it where no other button takes its place when the animation ends.
 		h.If(l.Directed.Playing && l.Step == wire.Act,

@@ -42,9 +42,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 func (m *Model) drawWide(c *picture.Canvas) {
 	network, log := m.divideWide(c)
 	if !c.IsNarrow() && network.H > minHeightForHeading {
-		// The canvas's own top margin depends on its present height.
-		top, width := min(network.H/24, 28), network.W-c.Area.X
-		rest := c.Heading(scene.Rect{X: c.Area.X, Y: top, W: width}, tr.T("Cluster"), m.subtitle(width))
+		width := network.W - c.Area.X
+		rest := c.Heading(scene.Rect{X: c.Area.X, Y: log.Y, W: width}, tr.T("Cluster"), m.subtitle(width))
 		network = picture.Below(network, rest.Y-12)
 	}
 	if m.Tuning != nil && network.H > minHeightForSliders {
@@ -117,15 +116,17 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 	const minHeightForLegend = 160
 	legendAt, legible := box.Y+box.H-10, box.H > minHeightForLegend
 	arrange, reserved := scene.ArrangeIn, 10.0
-	if c.Figure == nil {
+	// A figure gives each side of a partition a panel, because that has room for the side's clients.
+	steady := c.Figure == nil || c.Tight && len(c.Frame.Groups) == 0
+	if steady {
 		arrange, reserved = scene.ArrangeSteady, legendHeight
 		legendAt = box.Y + box.H - legendHeight/2
 	}
 	if legible {
 		box.H -= reserved
 	}
-	if c.Previous != nil && c.Previous.Network != nil && c.Previous.Network.Suits(c.Frame, box) {
-		c.Network = c.Previous.Network
+	if p := c.Previous; p != nil && p.Network != nil && p.Network.IsSteady() == steady && p.Network.Suits(c.Frame, box) {
+		c.Network = p.Network
 	} else {
 		c.Network = arrange(c.Frame, box)
 	}
@@ -142,7 +143,8 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 			}
 		}
 		region := scene.Region{Members: side, Quorum: running >= inspect.Quorum(m.Voters),
-			Label: tr.T("%d of %d: no quorum", running, m.Voters), Brief: tr.T("no quorum")}
+			Label: tr.T("%d of %d: no quorum", running, m.Voters), Brief: tr.T("no quorum"),
+			Count: tr.T("%d of %d", running, m.Voters)}
 		if region.Quorum {
 			region.Label, region.Brief = tr.T("%d of %d: has quorum", running, m.Voters), tr.T("has quorum")
 		}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -8,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Configure implements viewdef.Configurable. A figure can show just the network or just the log, and add the count of
@@ -52,6 +54,9 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		stacked = false
 	}
 	switch {
+	case c.Tight && !c.Has("log") && !c.Has("acks"):
+		m.drawTight(c)
+		return
 	case c.Has("log"):
 		log.H = c.Stretch(log.H, logMargins+rows*84, 1, 0)
 	case c.Has("clock"):
@@ -119,6 +124,47 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	} else {
 		c.Reach(log.Y + log.H - 30)
 	}
+}
+
+// drawTight draws a lesson on a phone. If there is too little room for both, the members matter more than what is below
+// them.
+func (m *Model) drawTight(c *picture.Canvas) {
+	const ( // the heights of the network
+		leastAlone     = 170
+		leastAboveMore = 230
+		leastInParts   = 270 // with the panels of a partition, or with API servers
+		most           = 520
+	)
+	below := 0.0
+	switch {
+	case c.Has("clock"):
+		below = clockHeight
+	case !c.Has("network"):
+		below = m.leastLog() + commitHeight
+	}
+
+	room := c.Stretch(0, math.Inf(1), 1, -2*c.Area.Y)
+	asksOnly := c.Frame.Lesson.Step == wire.Predict && c.Frame.Walkthrough == nil
+	if asksOnly && room < leastAboveMore+below {
+		below = 0
+	}
+	least := float64(leastAlone)
+	if below > 0 {
+		least = leastAboveMore
+	}
+	if len(c.Frame.Groups) > 0 || len(c.Frame.Servers) > 0 {
+		least = leastInParts
+	}
+	network := scene.Rect{W: c.Size.W, H: min(max(room-below, least), most)}
+	m.drawNetwork(c, network)
+
+	rest := scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: below}
+	if below > 0 && c.Has("clock") {
+		drawClock(c, rest)
+	} else if below > 0 {
+		m.drawLog(c, rest)
+	}
+	c.Size.H = network.H + below
 }
 
 // lastWrite returns the position of the newest entry for the key in question, which a lesson keeps in sight. Without

@@ -53,7 +53,11 @@ func (m *Model) divideWide(c *picture.Canvas) (network, log scene.Rect) {
 	network = scene.Rect{W: size.W * share, H: c.RestingHeight}
 	left := network.W + c.Area.X*0.75
 	c.Line(network.W, c.Area.Y, network.W, size.H-c.Area.Y, picture.Paint{Stroke: picture.Rule, Width: 1})
-	log = scene.Rect{X: left, Y: c.Area.Y, W: c.Area.X + c.Area.W - left, H: c.Area.H}
+	top := c.Area.Y
+	if c.RestingHeight != size.H && !c.IsNarrow() { // The canvas's margin depends on its present height.
+		top = picture.TopMargin(c.RestingHeight)
+	}
+	log = picture.Below(scene.Rect{X: left, Y: c.Area.Y, W: c.Area.X + c.Area.W - left, H: c.Area.H}, top)
 
 	// The count of acknowledgments wraps beside its dots in a narrow log.
 	const countWidth, dotWidth, mostLines = 380, 17, 4
@@ -80,7 +84,8 @@ func (m *Model) stackedHeight(c *picture.Canvas, stage float64) float64 {
 		return stage - m.roomyLog(stage) - m.belowLog()
 	}
 	const slack = 28 // that the log can give up before a member has to move
-	height := min(stage-m.leastLog()-slack, m.roomyNetwork(c))
+	const spare = 40 // beyond the least height. With more, a form would hide the lowest member.
+	height := min(stage-m.leastLog()-slack, m.leastNetwork(c)+spare)
 	return max(height, min(m.leastNetwork(c), stage))
 }
 
