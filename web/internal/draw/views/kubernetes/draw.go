@@ -59,6 +59,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if c.Has("brief") && box.W >= minWideBrief {
 		arrange = arrangeBrief
 	}
+	if c.Tight && c.Figure != nil {
+		arrange, box.H = arrangeTight, c.Stretch(0, maxFigureHeight, 1, 2)
+	}
 	l := arrange(box, len(m.Log.Rows), max(len(m.Servers), 1), len(nodes))
 	l.brief = c.Has("brief")
 	if presenting && l.wide { // No console shows the rest of a long answer.
@@ -72,7 +75,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	m.drawKubectl(c, l.kubectl)
 	m.drawServers(c, l)
-	m.drawControllers(c, l, &p)
+	if l.manager.W > 0 {
+		m.drawControllers(c, l, &p)
+	}
 	for i := range nodes {
 		m.drawNode(c, &nodes[i], l.nodes[i], &p)
 	}

@@ -108,6 +108,40 @@ func arrangeStacked(box scene.Rect, members, servers, nodes int) *layout {
 	return l
 }
 
+// arrangeTight is arrangeStacked for a lesson on a phone. The controllers are left out if they don't fit.
+func arrangeTight(box scene.Rect, members, servers, nodes int) *layout {
+	const margin, head, row, nodeHeight, controllersHeight = 10, 44, 22, 68, 60
+	const gaps, usualBand = 14 + 20, 92
+	l := &layout{}
+	rows := float64(members) * row
+	l.etcd = scene.Rect{X: box.X + margin, Y: box.Y, W: box.W - margin, H: head + rows + 3}
+	l.rows = down(scene.Rect{X: l.etcd.X + 14, Y: box.Y + head, W: l.etcd.W - 20, H: rows}, members, 0)
+
+	band := scene.Rect{X: box.X, Y: bottom(l.etcd) + 14, W: box.W, H: minServerHeight * float64(servers)}
+	spare := box.H - l.etcd.H - band.H - nodeHeight - gaps
+	hasControllers := spare >= controllersHeight
+	if hasControllers {
+		spare -= controllersHeight
+	}
+	band.H += max(min(spare, usualBand+cardLine-band.H), 0)
+	kubectl, column := picture.Columns(band, 0.5, 24)
+	if servers > 1 {
+		column.W -= margin
+	}
+	l.kubectl, l.servers, l.bus = kubectl, down(column, servers, 8), bottom(band)+10
+
+	band.Y = bottom(band) + 20
+	l.manager.Y = band.Y // Wires lead straight to the cards in this row.
+	if hasControllers {
+		band.H = controllersHeight - 16
+		l.manager, l.scheduler = picture.Columns(band, 0.5, 24)
+		band.Y += controllersHeight
+	}
+	band.H = nodeHeight
+	l.nodes = across(band, nodes, 6)
+	return l
+}
+
 // route is the corners of a wire.
 type route []scene.Point
 

@@ -109,7 +109,7 @@ func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
 			ends{name, "etcd", true}.draw(c, paint, through(right(l.servers[i]), y, l.etcd.X, y))
 		}
 		watches := func(part Part, node string, card scene.Rect) {
-			if x := find(m.Components, part, node); x != nil && x.Server == name {
+			if x := find(m.Components, part, node); x != nil && x.Server == name && card.W > 0 {
 				r, color := l.toCard(i, card), picture.Watch
 				switch x.Own {
 				case console.LinkSlow:

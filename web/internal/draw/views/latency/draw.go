@@ -252,7 +252,8 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		minWidthAfterCommit = 72  // With less, a label goes before the commit line if there is more room there.
 		minRoomAfterReply   = 110 // for the label of an fsync that is too short to carry it
 	)
-	free := int64(0) // a follower can learn of the commit while it is still writing
+	free := int64(0)   // a follower can learn of the commit while it is still writing
+	noteAt := axis.End // where the label of a short fsync begins, if the row has one
 	for _, b := range w.Bars {
 		if b.Host != host {
 			continue
@@ -305,12 +306,13 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 			if x := axis.At(w.Took) + 40; c.Fits() && b.Step == Fsync && b.To <= w.Took && x < axis.End-minRoomAfterReply {
 				// A fixed axis leaves room there. Without the arrow, the fsync would seem to come after the reply.
 				c.WriteFirst(x, y, axis.End-x, style.In(picture.Disk).Haloed(), "← "+names[0], "← "+names[1], "← fsync")
+				noteAt = x
 			}
 			beside := names[len(names)-1:]
 			if paint.Fill == "" && b.Step == Ack {
 				beside = []string{beside[0] + " " + tr.T("(not needed)"), beside[0]}
 			}
-			c.WriteFirst(end, y, w.nextBar(&b, axis)-end-2, style.In(picture.Muted).Haloed(), beside...)
+			c.WriteFirst(end, y, min(w.nextBar(&b, axis), noteAt)-end-2, style.In(picture.Muted).Haloed(), beside...)
 		}
 	}
 }

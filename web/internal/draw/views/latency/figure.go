@@ -27,8 +27,11 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	}
 
 	box := c.Area
-	box.H = waterfallMargins + c.Stretch(38, 84, 1+len(c.Frame.Members), 80)*float64(1+len(c.Frame.Members))
-	if c.Fits() {
+	rows := 1 + len(c.Frame.Members)
+	box.H = waterfallMargins + c.Stretch(38, 84, rows, 80)*float64(rows)
+	if c.Tight {
+		box.H = waterfallMargins + c.Stretch(minTwoLineRow, 84, rows, waterfallMargins)*float64(rows)
+	} else if c.Fits() {
 		box.H += 32 // for the title
 	}
 	bottom := m.drawWaterfall(c, box)
