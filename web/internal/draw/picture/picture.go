@@ -40,6 +40,9 @@ type Picture struct {
 	// FreePlay lets the user draw a partition line across the network at any time, as a picture with sliders does.
 	FreePlay bool
 
+	// FooterLimit is set if a step had to leave out some of what is below its view. Package stepview defines it.
+	FooterLimit int
+
 	inset   float64    // the space above a figure that is centered in its room
 	tightIn scene.Size // the room for which it needed its tight layout, if it did
 }

@@ -26,34 +26,53 @@ func Draw(view func(*picture.Canvas), options []string, f *wire.Frame, size scen
 	if f.Card != nil && f.Card.Directed != nil {
 		d = f.Card.Directed
 	}
-	p := drawWith(view, options, f, d, size, previous, true)
-	least := 1.0
+	least := 0.0
 	if f.Story.Presenting {
 		least = picture.LeastProjected(size)
-	} else if size.W >= picture.NarrowFigure {
-		return p
+	} else if size.W < picture.NarrowFigure {
+		least = 1
 	}
 
-	// The back row has to read a projector, and a phone's text is small already. So older commands, the card that holds
-	// them and then the meters give way before the text shrinks.
-	brief := *d
-	for p.Scale < least && len(brief.Recent) > 1 {
-		brief.Recent = brief.Recent[1:]
-		p = drawWith(view, options, f, &brief, size, previous, true)
+	// The back row has to read a projector, and a phone's text is small already. So what is below the view gives way
+	// before the text shrinks. It does not come back while the step plays, or it would flicker.
+	feet := footers(d)
+	i := len(feet) - 1
+	if previous != nil && f.Playback.Playing && previous.FooterLimit > 0 {
+		i = min(i, previous.FooterLimit-1)
 	}
-	if p.Scale < least {
-		brief.Recent = nil
-		p = drawWith(view, options, f, &brief, size, previous, false)
+	p := drawWith(view, options, f, &feet[i], size, previous)
+	for p.Scale < least && i > 0 {
+		i--
+		p = drawWith(view, options, f, &feet[i], size, previous)
 	}
-	if p.Scale < least {
-		brief.Meters = nil
-		p = drawWith(view, options, f, &brief, size, previous, false)
+	if i < len(feet)-1 {
+		p.FooterLimit = i + 1
 	}
 	return p
 }
 
-func drawWith(view func(*picture.Canvas), options []string, f *wire.Frame, d *wire.Directed, size scene.Size,
-	previous *picture.Picture, hasCard bool) *picture.Picture {
+// footer is what is shown below the view.
+type footer struct {
+	page    wire.Directed
+	hasCard bool // for the latest commands
+}
+
+// footers returns the ways to show a page, briefest first: with only its button, then with its meters, and then with
+// more and more of its commands.
+func footers(d *wire.Directed) []footer {
+	list := []footer{{page: *d}, {page: *d}}
+	list[0].page.Meters = nil
+	for first := max(len(d.Recent)-1, 0); first >= 0; first-- {
+		next := footer{page: *d, hasCard: true}
+		next.page.Recent = d.Recent[first:]
+		list = append(list, next)
+	}
+	return list
+}
+
+func drawWith(view func(*picture.Canvas), options []string, f *wire.Frame, below *footer, size scene.Size,
+	previous *picture.Picture) *picture.Picture {
+	d, hasCard := &below.page, below.hasCard
 	foot := func(width float64) float64 {
 		box := column(width)
 		return metersHeight(d.Meters, box.W) + layOutTerminal(f, d, box.W, hasCard).height()

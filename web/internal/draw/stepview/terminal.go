@@ -27,6 +27,7 @@ type terminal struct {
 	lines    [][]span
 	prompt   string // the label of its button; "" if it has none
 	least    int    // lines
+	tight    bool   // it takes no more height than its button needs
 }
 
 type span struct {
@@ -38,7 +39,7 @@ type span struct {
 var code = picture.Code.Sized(12.5)
 
 func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64, hasCard bool) *terminal {
-	t := &terminal{width: width - 2*padding - 6}
+	t := &terminal{width: width - 2*padding - 6, tight: !hasCard && !f.Story.Presenting}
 	if f.Lesson.Page == 0 || f.Lesson.Step == wire.Explain {
 		return t
 	}
@@ -163,6 +164,8 @@ func (t *terminal) height() float64 {
 		return 0
 	case t.prompt == "":
 		return t.cardHeight() + gap
+	case t.tight:
+		return promptRoom + 2*gap
 	case t.least == 0:
 		return minCardLines*lineHeight + 2*padding + gap
 	}

@@ -130,27 +130,30 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 // them.
 func (m *Model) drawTight(c *picture.Canvas) {
 	const ( // the heights of the network
-		leastAlone     = 170
-		leastAboveMore = 230
-		leastInParts   = 270 // with the panels of a partition, or with API servers
-		most           = 520
+		leastAlone      = 170
+		leastAboveClock = 204
+		leastAboveLog   = 230
+		leastInParts    = 270 // with the panels of a partition, or with API servers
+		most            = 520
 	)
 	below := 0.0
 	switch {
 	case c.Has("clock"):
-		below = clockHeight
+		below = clockHeight - 10
 	case !c.Has("network"):
 		below = m.leastLog() + commitHeight
 	}
 
 	room := c.Stretch(0, math.Inf(1), 1, -2*c.Area.Y)
 	asksOnly := c.Frame.Lesson.Step == wire.Predict && c.Frame.Walkthrough == nil
-	if asksOnly && room < leastAboveMore+below {
+	if asksOnly && room < leastAboveLog+below {
 		below = 0
 	}
 	least := float64(leastAlone)
-	if below > 0 {
-		least = leastAboveMore
+	if below > 0 && c.Has("clock") {
+		least = leastAboveClock
+	} else if below > 0 {
+		least = leastAboveLog
 	}
 	if len(c.Frame.Groups) > 0 || len(c.Frame.Servers) > 0 {
 		least = leastInParts
