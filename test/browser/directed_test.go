@@ -249,7 +249,8 @@ const nextPage = `(async () => {
 		if (inTask) wants('pause');
 		await new Promise(requestAnimationFrame);
 	}
-	return has('.explanation') ? 'explanation' : has(awaited).className + ' ' + has('.where').textContent.match(/\d+(?=\D+\d+$)/);
+	const step = has('.where').textContent.match(/\d+(?=\D+\d+$)/);
+	return has('.explanation') ? 'explanation' : has(awaited).className + ' ' + step;
 })()`
 
 // everyPage goes through a directed lesson that is being opened, without its animations, and calls look on each page.

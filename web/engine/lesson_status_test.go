@@ -96,8 +96,10 @@ func TestAPhoneNamesTheMissingKeyAndKeepsATimersUnit(t *testing.T) {
 	for _, c := range []struct {
 		id, want string
 		page     int
-	}{{"D3", "no size", 6}, {"F2", "timer: 965 ms", 2}} {
-		all := labels(at(t, c.id, c.page).picture(scene.Size{W: 390, H: 520}), func(*scene.Shape) bool { return true })
+		height   float64
+	}{{"D3", "no size", 6, 440}, {"D3", "size not set", 6, 520}, {"F2", "timer: 965 ms", 2, 520}} {
+		all := labels(at(t, c.id, c.page).picture(scene.Size{W: 390, H: c.height}),
+			func(*scene.Shape) bool { return true })
 		if !strings.Contains(all, c.want) {
 			t.Errorf("%s should say %q: %s", c.id, c.want, all)
 		}

@@ -83,7 +83,9 @@ func (d *drawing) isSymmetric(w wire.Way) bool {
 
 // hasLabel reports whether either direction of a link has a label of its own.
 func (s *delays) hasLabel(a, b string) bool {
-	return slices.ContainsFunc(s.ways, func(w wire.Way) bool { return w.From == a && w.To == b || w.From == b && w.To == a })
+	return slices.ContainsFunc(s.ways, func(w wire.Way) bool {
+		return w.From == a && w.To == b || w.From == b && w.To == a
+	})
 }
 
 // latencies writes the delays on their links: "200 ms", or "→ n2 80 ms" for one direction.

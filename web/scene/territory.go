@@ -43,7 +43,8 @@ func rounded(r Rect, radius float64) (c cell) {
 	const stepsPerCorner = 5
 	radius = max(min(radius, r.W/2, r.H/2), 0)
 	in := r.grown(-radius)
-	for corner, at := range [...]Point{{in.X + in.W, in.Y + in.H}, {in.X, in.Y + in.H}, {in.X, in.Y}, {in.X + in.W, in.Y}} {
+	right, bottom := in.X+in.W, in.Y+in.H
+	for corner, at := range [...]Point{{right, bottom}, {in.X, bottom}, {in.X, in.Y}, {right, in.Y}} {
 		for step := range stepsPerCorner + 1 {
 			sin, cos := math.Sincos((float64(corner) + float64(step)/stepsPerCorner) * math.Pi / 2)
 			c = append(c, Point{at.X + radius*cos, at.Y + radius*sin})

@@ -110,12 +110,12 @@ func TestMembersMoveRatherThanHide(t *testing.T) {
 func TestAPhoneShowsEveryMembersLog(t *testing.T) {
 	const lowest = 340 // with a banner above the stage, or a long story below it
 	for members, splits := range map[int][]string{
-		3: {"heal", "split n1,n3 | n2", "split n1 | n2 | n3"},
-		5: {"heal", "split n1,n3 | n2,n4,n5", "split n1 | n2,n3,n4,n5"},
+		3: {"split n1,n3 | n2", "split n1 | n2 | n3", "heal"},
+		5: {"split n1,n3 | n2,n4,n5", "split n1 | n2,n3,n4,n5", "heal"},
 	} {
 		u := openSimulator(t, members)
 		for _, split := range splits {
-			u.run("split n1 | " + strings.Join(strings.Fields("n2 n3 n4 n5")[:members-1], ",") + "\n" + split + "\nrun 3s")
+			u.run(split + "\nrun 3s")
 			var p *picture.Picture
 			for height := phoneStage.H + 40; height >= lowest; height -= 4 {
 				size := scene.Size{W: phoneStage.W, H: height}
