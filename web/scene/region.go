@@ -94,7 +94,7 @@ func (d *drawing) regionLabels() {
 		}
 		t := p.heading(region)
 		if d.layout.steady {
-			t = d.layout.titleIn(p, region)
+			t = d.titleIn(p, region)
 		}
 		if t.text == "" || !d.claim(t.box, "") {
 			continue
@@ -131,13 +131,13 @@ func (p *panel) heading(region *Region) title {
 
 // titleIn returns the longest title that hides nothing in a territory, or else the one that hides the least. It has no
 // text if none fits.
-func (l *Layout) titleIn(p *panel, region *Region) (best title) {
+func (d *drawing) titleIn(p *panel, region *Region) (best title) {
 	wordings := []title{{text: region.Label, size: largeTitle}, {text: region.Label, size: smallTitle},
 		{text: cmp.Or(region.Brief, region.Label), size: smallTitle}}
 	if region.Count != "" {
 		wordings = append(wordings, title{text: region.Count, size: smallTitle})
 	}
-	if l.Small {
+	if d.layout.Small {
 		wordings = wordings[1:]
 	}
 	least := math.Inf(1)
@@ -145,7 +145,7 @@ func (l *Layout) titleIn(p *panel, region *Region) (best title) {
 		if t.text == region.Count && best.text != "" { // It says too little to be worth a better place.
 			break
 		}
-		s := l.titleSpot(p, Size{textWidth(t.text, t.size, true), titleHeight})
+		s := d.titleSpot(p, Size{textWidth(t.text, t.size, true), titleHeight})
 		if hidden := math.Floor(s.cost / hiding); hidden < least {
 			t.box = s.box
 			best, least = t, hidden

@@ -136,13 +136,26 @@ func (l *Layout) holds(members []string, r Rect) bool {
 }
 
 // titleSpot returns the place in a territory where a text of a size hides the least, and what it costs to put it
-// there. The cost is +Inf if there is no such place. The answer depends on nothing that moves, so it is kept.
-func (l *Layout) titleSpot(p *panel, size Size) spot {
-	const step, inset = 6, 5
-	if known, ok := p.spots[size]; ok {
-		return known
+// there. The cost is +Inf if there is no such place. The usual place is kept, so that the title stays there unless a
+// badge needs the room.
+func (d *drawing) titleSpot(p *panel, size Size) spot {
+	l := d.layout
+	usual, ok := p.spots[size]
+	if !ok {
+		usual = l.bestSpot(p, size, nil)
+		if p.spots == nil {
+			p.spots = map[Size]spot{}
+		}
+		p.spots[size] = usual
 	}
+	if math.IsInf(usual.cost, 1) || !d.isTaken(usual.box) {
+		return usual
+	}
+	return l.bestSpot(p, size, d.taken)
+}
 
+func (l *Layout) bestSpot(p *panel, size Size, taken []Rect) spot {
+	const step, inset = 6, 5
 	best, in := spot{cost: math.Inf(1)}, p.grown(-inset)
 	for y := in.Y; y+size.H <= in.Y+in.H; y += step {
 		for x := in.X; x+size.W <= in.X+in.W; x += step {
@@ -154,15 +167,11 @@ func (l *Layout) titleSpot(p *panel, size Size) spot {
 			if !l.holds(p.members, box.grown(inset)) { // Its ends lie on the cut.
 				cost += 3 * hiding
 			}
-			if cost < best.cost {
+			if cost < best.cost && !l.onMachine(box, "") && !slices.ContainsFunc(taken, box.Overlaps) {
 				best = spot{box, cost}
 			}
 		}
 	}
-	if p.spots == nil {
-		p.spots = map[Size]spot{}
-	}
-	p.spots[size] = best
 	return best
 }
 
@@ -186,10 +195,10 @@ func (l *Layout) titleCost(p *panel, box Rect) (cost float64) {
 
 	middle, nearest := Point{box.X + box.W/2, box.Y + box.H/2}, math.Inf(1)
 	for i, m := range l.Members {
-		if box.near(m.At, l.R+clear) || box.Overlaps(l.badgeRoom(m.At)) {
+		if box.near(m.At, l.R+clear) {
 			return math.Inf(1)
 		}
-		if box.Overlaps(m.Label) {
+		if box.Overlaps(m.Label) || box.Overlaps(l.badgeRoom(m.At)) {
 			cost += 2 * hiding
 		}
 		if !slices.Contains(p.members, m.Name) {
