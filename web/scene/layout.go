@@ -238,7 +238,11 @@ func (l *Layout) labelSize(members int) Size {
 // is a gap towards the clients, so that they see the far members through it.
 func (l *Layout) ring(names []string, in Rect) []Place {
 	n := len(names)
-	if high := 1.05 * in.W; in.H > high && n > 1 {
+	high := 1.05 * in.W
+	if l.steady && l.tiers && n > 3 { // The API servers leave it only a narrow column.
+		high = widest * in.W
+	}
+	if in.H > high && n > 1 {
 		in.Y, in.H = in.Y+(in.H-high)/2, high
 	}
 	mayFlatten := l.Bare && (!l.steady || l.R <= least) // A flat ring has no clear sides.
