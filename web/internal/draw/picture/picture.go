@@ -32,11 +32,16 @@ type Picture struct {
 	// Network is the layout of the members, clients and messages if the picture has them. It has the same origin and
 	// units as the picture. The wrapper gives them their menus and reads partition lines with it.
 	Network *scene.Layout
+	// RestingHeight is the height of the stage that Network was laid out for, if the view keeps it while that changes.
+	RestingHeight float64
 	// SelectMessage is set by a view that shows a message's details itself. A press on a message then makes this
 	// adjustment, with the message's ID as its number, instead of opening a menu.
 	SelectMessage *action.Adjust
 	// FreePlay lets the user draw a partition line across the network at any time, as a picture with sliders does.
 	FreePlay bool
+
+	// FooterLimit is set if a step had to leave out some of what is below its view. Package stepview defines it.
+	FooterLimit int
 
 	inset   float64    // the space above a figure that is centered in its room
 	tightIn scene.Size // the room for which it needed its tight layout, if it did
