@@ -19,7 +19,9 @@ func verdict(f *wire.Frame, own picture.Caption) h.Node {
 	if len(v.Findings) == 0 && f.Lesson.ID == "" { // The advice is the headline's detail, or suggests something to try.
 		headline.Detail = f.Story.Advice
 	}
+	repair := v.Repair
 	if own.Text != "" && (own.Bad || headline.Tone != wire.Bad) {
+		repair = repairBelow(own, v)
 		headline = wire.Finding{Text: own.Text, Detail: own.Next}
 		if own.Bad {
 			headline.Tone = wire.Bad
@@ -42,7 +44,20 @@ func verdict(f *wire.Frame, own picture.Caption) h.Node {
 		h.If(headline.Text != "", h.El("p", h.Key("headline"), h.Class("headline "+headline.Tone.String()), headline.Text)),
 		h.If(headline.Detail != "", h.El("p", h.Key("detail"), h.Class("detail"), headline.Detail)),
 		h.If(len(v.Findings) > 0, findings),
-		h.If(v.Repair != "", h.El("p", h.Key("repair"), h.Class("detail repair"), v.Repair)))
+		h.If(repair != "", h.El("p", h.Key("repair"), h.Class("detail repair"), repair)))
+}
+
+// repairBelow returns the repair for a verdict whose headline has given way to a view's caption. The "it" of "To repair
+// it" would seem to be the caption's subject, so the repair brings its own problem along if that is serious, and is
+// otherwise left out.
+func repairBelow(own picture.Caption, v *wire.Result) string {
+	switch {
+	case v.Repair == "" || own.Text == v.Headline.Text:
+		return v.Repair
+	case v.Headline.Tone == wire.Bad:
+		return v.Headline.Text + " " + v.Repair
+	}
+	return ""
 }
 
 func finding(position int, x wire.Finding) h.Node {

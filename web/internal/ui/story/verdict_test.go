@@ -20,3 +20,31 @@ func TestAnErrorIsQuotedOnce(t *testing.T) {
 		t.Errorf("the verdict is %s", page)
 	}
 }
+
+func TestARepairFollowsWhatItRepairs(t *testing.T) {
+	const repair = "To repair it: Restart n1."
+	degraded := wire.Finding{Text: "Writes stopped for 1.3 s."}
+	down := wire.Finding{Text: "The cluster cannot write.", Tone: wire.Bad}
+	pending := picture.Caption{Text: "1 alert is pending."}
+	firing := picture.Caption{Text: "1 alert is firing.", Bad: true}
+
+	for name, c := range map[string]struct {
+		headline wire.Finding
+		caption  picture.Caption
+		want     string // the repair's paragraph
+	}{
+		"no caption":                  {degraded, picture.Caption{}, repair},
+		"a caption that gives way":    {down, pending, repair},
+		"a caption that says as much": {down, picture.Caption{Text: down.Text, Bad: true}, repair},
+		"other news":                  {degraded, pending, ""},
+		"other bad news":              {degraded, firing, ""},
+		"other bad news in an outage": {down, firing, down.Text + " " + repair},
+	} {
+		f := &wire.Frame{}
+		f.Story.Verdict = wire.Result{Headline: c.headline, Repair: repair}
+		_, rest, _ := strings.Cut(h.HTML([]h.Node{verdict(f, c.caption)}), `repair">`)
+		if got, _, _ := strings.Cut(rest, "<"); got != c.want {
+			t.Errorf("%s: the repair is %q, want %q", name, got, c.want)
+		}
+	}
+}
