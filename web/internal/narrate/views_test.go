@@ -30,6 +30,7 @@ func (s *sitting) readViews() {
 		}
 	}
 	s.play.View = nil
+	s.readAdjusted("metrics", action.Adjust{}) // Only the dashboards sum up the alerts.
 
 	// The settings come from the turn, so that they do not use up the random numbers that choose the looks.
 	const compactionPreview = 2

@@ -9,6 +9,17 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 )
 
+// WriteRate is for a member's moving average of puts, in thousandths of one per second.
+func WriteRate(member sim.Host, thousandths int64) say.Line {
+	rate := (thousandths + 500) / 1000
+	measured := claim.Is(member, claim.PutRate, rate)
+	if rate == 0 {
+		return say.That(measured, "%v is averaging less than one write per second.", member).Plain()
+	}
+	return say.Plural(measured, rate, "%v is averaging about %d write per second.",
+		"%v is averaging about %d writes per second.", member, rate).Plain()
+}
+
 // Alerts sums up the alerts whose conditions hold. They are in the order of urgency.
 func Alerts(all []readings.Alert) say.Line {
 	noneFiring := claim.Is(0, claim.FiringAlerts, 0)

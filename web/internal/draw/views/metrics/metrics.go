@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -32,6 +33,7 @@ type Model struct {
 	Scraped   int64
 	Charts    []readings.Chart
 	Alerts    []readings.Alert
+	Healthy   bool // the cluster can write, and nothing needs repair
 
 	chosen string   // the host that the user has picked
 	wanted []string // the metrics that a figure names
@@ -97,6 +99,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		m.Shown, m.Picked = i, true
 	}
 
+	now := status.Of(w)
+	m.Healthy = now.CanWrite() && now.Repair().IsZero()
 	m.Alerts, m.Scraped = readings.Alerts(w), int64(w.Observer().Monitor().Looked())
 	if m.Dashboard == overviewDashboard && slices.ContainsFunc(m.Alerts,
 		func(a readings.Alert) bool { return a.Name == "etcdHighCommitDurations" }) { // It replaces the database size.

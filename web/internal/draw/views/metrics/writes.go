@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/monitor"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
@@ -27,11 +28,14 @@ func (m *Model) drawWrites(c *picture.Canvas) {
 	box := c.HeadingWithButton(c.Area, tr.T("Writes per second"),
 		tr.T("This is a moving average, so it takes a moment to fall or rise."),
 		action.Control{Label: tr.T("All metrics"), Action: action.Adjust{Setting: setDashboard}})
-	c.Say(topic.Alerts(m.Alerts))
 	offer(c)
 
 	member, rate, samples := m.writeRate()
-	c.Text = c.Caption.Text + " " + tr.T("Writes per second") + ": " + rate + "."
+	// After a fault, the verdict says more about writes: why they have stopped or for how long, and what to repair.
+	if host, _ := sim.ParseHost(member); m.Healthy && rate != noRate {
+		c.Say(topic.WriteRate(host, samples[len(samples)-1].Value))
+	}
+	c.Text = tr.T("Writes per second") + ": " + rate + "."
 	c.Begin("rate")
 	readout := picture.Title.Sized(26).In(picture.DataInk)
 	c.Write(box.X, box.Y+14, rate, readout)
@@ -59,18 +63,20 @@ func (m *Model) drawWrites(c *picture.Canvas) {
 	c.Reach(legend.Bottom())
 }
 
+const noRate = "–"
+
 // writeRate returns the leader's rate of writes now and over time. Without a leader, any running member's will do.
 func (m *Model) writeRate() (member, rate string, samples []picture.Sample) {
 	at := slices.IndexFunc(m.Charts, func(c readings.Chart) bool { return c.Metric == puts })
 	if at < 0 {
-		return "", "–", nil
+		return "", noRate, nil
 	}
 	chart, host := &m.Charts[at], m.Shown
 	if running := slices.Index(chart.Live, true); running >= 0 && !chart.Live[host] {
 		host = running
 	}
 
-	rate = "–"
+	rate = noRate
 	if value, live := present(chart, host); live {
 		rate = readings.Amount(value, chart.Unit)
 	}

@@ -52,6 +52,7 @@ func TestALoadsConfigMapsAndSecretsHaveData(t *testing.T) {
 
 func TestAPendingAlertSaysWhetherItsCauseIsOver(t *testing.T) {
 	u := openPage(t, "metrics")
+	u.click("All metrics")
 	u.run("crash n3\nrun 15s")
 	u.sees("fires if that still holds in")
 	u.run("restart n3\nrun 30s")

@@ -64,3 +64,22 @@ func TestMetricsOpensOnOneChart(t *testing.T) {
 	u.run("load 100/s\nrun 3s\ncrash leader\nrun 5s")
 	u.sees("100/s", "the cluster could not write")
 }
+
+func TestTheFirstChartsCaptionIsAboutWrites(t *testing.T) {
+	u := open(t, "metrics")
+	u.run("config preset=etcd\nrun until leader\nrun 10s")
+	u.sees("is averaging less than one write per second")
+	u.run("load 20/s\nrun 10s")
+	u.sees("is averaging about 20 writes per second")
+
+	for _, c := range []struct{ script, headline string }{
+		{"crash leader\nrun 15s", "Writes stopped for"},
+		{"crash leader\nrun 15s", "The cluster cannot write"},
+	} {
+		u.run(c.script)
+		own, headline := u.draw(desktop).Caption.Text, u.frame.Story.Verdict.Headline.Text
+		if own != "" || !strings.Contains(headline, c.headline) {
+			t.Errorf("the caption is %q and the headline %q, want only %q", own, headline, c.headline)
+		}
+	}
+}

@@ -65,6 +65,16 @@ func countingAlerts(is func(monitor.AlertState) bool) func(subject) int64 {
 	}
 }
 
+// putRate takes the monitor's word too.
+func putRate(s subject) int64 {
+	for _, series := range s.w.Observer().Monitor().Series(s.host, s.Quota()) {
+		if n := len(series.Points); series.Metric == "etcd_mvcc_put_total" && n > 0 {
+			return (series.Points[n-1].Value + 500) / 1000
+		}
+	}
+	return -1
+}
+
 func init() {
 	register(topWarning)
 	register(alertActive)
@@ -81,6 +91,7 @@ func init() {
 		}
 		return int64(s.w.Now() - last)
 	}
+	ofMachine[claim.PutRate] = putRate
 	ofRun[claim.FiringAlerts] = countingAlerts(func(a monitor.AlertState) bool { return a.Firing })
 	ofRun[claim.PendingAlerts] = countingAlerts(func(a monitor.AlertState) bool { return !a.Firing })
 	ofRun[claim.CurrentAlerts] = countingAlerts(func(a monitor.AlertState) bool { return !a.Past })

@@ -2,13 +2,14 @@ package claim
 
 import "github.com/etcdscope/etcdscope/core/sim"
 
-// The quantities of the members' logs and alerts. Those of a log are about every member's if they have no host.
+// The quantities of the members' logs, alerts and metrics. Those of a log are about every member's without a host.
 const (
 	LoggedWarnings Quantity = "warnings in the log"
 	SinceWarning   Quantity = "time since the last warning"
 	FiringAlerts   Quantity = "firing alerts"
 	PendingAlerts  Quantity = "pending alerts"
 	CurrentAlerts  Quantity = "alerts whose cause is not over"
+	PutRate        Quantity = "puts per second at the last scrape, rounded"
 )
 
 // TopWarning holds if no kind of warning is more frequent than one with a message, or with Latest, more recent.
