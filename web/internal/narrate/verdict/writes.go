@@ -28,6 +28,7 @@ const maxSaved = 2
 // writes says what became of the experiment's writes, newest first.
 func (j *judge) writes() (findings []Finding) {
 	var successes []write
+	var rejections []rejection
 	for i := range slices.Backward(j.ledger) {
 		r := &j.ledger[i]
 		op := &r.Operation
@@ -45,6 +46,12 @@ func (j *judge) writes() (findings []Finding) {
 			continue
 		case op.Purpose.Kubectl && op.Outcome == client.Acknowledged: // kubectl's own result says so.
 			continue
+		case j.isPastRejection(x):
+			name, _ := story.Subject(op)
+			if slices.Contains(rejections, rejection{name, op.Err}) { // The user has tried it more than once.
+				continue
+			}
+			rejections = append(rejections, rejection{name, op.Err})
 		case isSuccess:
 			successes = append(successes, x)
 			if len(successes) > maxSaved {
@@ -58,6 +65,17 @@ func (j *judge) writes() (findings []Finding) {
 		findings = append(findings, Finding{Line: earlierLine(successes[maxSaved:]), Record: successes[maxSaved].Record})
 	}
 	return findings
+}
+
+// rejection is what a finding says about a rejected write.
+type rejection struct{ name, err string }
+
+// isPastRejection reports whether a write was rejected before the latest action, in a cluster that can write now. As
+// bad news, it would suggest that writes still fail.
+func (j *judge) isPastRejection(x write) bool {
+	op := &x.Operation
+	return x.fate == rejected && op.Outcome == client.Failed && op.Endpoint != 0 && op.Return < j.experiment.Acted &&
+		j.now.CanWrite()
 }
 
 func earlierLine(successes []write) say.Line {
@@ -105,6 +123,10 @@ func (j *judge) writeLine(x write) say.Line {
 		}
 		return line
 	case rejected:
+		if j.isPastRejection(x) {
+			return say.That(claim.All{noEffect, story.Answered(op)}, "Earlier, %s was rejected", name).Plain().
+				With(story.Failure(op))
+		}
 		return rejectedLine(x, name, noEffect)
 	case doomed:
 		held := claim.All{noEffect, claim.InLogs{Request: id, Members: sim.Set(x.holders)}}
