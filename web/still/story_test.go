@@ -73,6 +73,16 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			commands: fill + "del /load/ --prefix\nrun 1s\n" + compact + "\nrun 1s\ndefrag --cluster\nrun 2s",
 			inOrder:  []string{"The NOSPACE alarm is still on", "To repair it: Disarm the alarm.\n"},
 			not:      "is full"},
+		"writes that were rejected before the repair": {settings: "quota=1MiB",
+			commands: fill + "put image v2\nrun 1s\nput image v2\nrun 1s\ndel /load/ --prefix\nrun 1s\n" + compact +
+				"\nrun 1s\ndefrag --cluster\nrun 2s\nalarm disarm\nrun 1s",
+			inOrder: []string{"The alarm is off", "ms.\n  - Earlier, image=v2 was rejected. The error is “etcdserver: " +
+				"mvcc: database space exceeded”.\n\n"},
+			not: "✕ image=v2"},
+		"a delete that a load has overtaken": {
+			commands: "put image v2\nrun 1s\nload 5/s --val-size 30000\ndel image\nrun 5s",
+			inOrder:  []string{"asked to delete"},
+			not:      "file is still"},
 		"a large delete": {
 			commands: fill + "del /load/ --prefix\nrun 1s",
 			inOrder: []string{"asked to delete the keys under /load/", "The database file is still", "8 keys are deleted",

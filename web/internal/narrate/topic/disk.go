@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 )
 
 // File is a member's database file, in bytes.
@@ -75,13 +76,13 @@ func (f File) StillAlarmed(alarmed sim.Host) say.Line {
 		With(say.That(stuck, "The alarm stays on until you disarm it."))
 }
 
-// Undiminished is for a file after a large delete, which no compaction or defragmentation has followed.
+// Undiminished is for a file after a large delete, which no compaction, defragmentation or growth has followed.
 func (f File) Undiminished(deletion *Request) say.Line {
 	wasNoLarger := claim.PastAt{At: deletion.Called - 1,
 		Claim: claim.Not{Claim: claim.AtLeast(f.Member, claim.FileSize, f.Size+1)}}
 	kept := claim.All{deletion.made(f.Member, true), claim.AtMost(f.Member, claim.Compacted, deletion.Revision-1)}
-	return say.That(claim.All{kept, f.sized(), wasNoLarger}, "The delete did not shrink the file, which is still %s.",
-		say.Size(f.Size)).Plain().
+	same := claim.All{kept, f.sized(), wasNoLarger, status.NotGrownSince(f.Member, f.Size, deletion.Revision)}
+	return say.That(same, "The delete did not shrink the file, which is still %s.", say.Size(f.Size)).Plain().
 		With(say.That(claim.All{kept, claim.AtMost(f.Member, claim.SizeAfterBoth, f.Size-1)},
 			"etcd keeps deleted values as history. To get the space back, compact and then defragment."))
 }

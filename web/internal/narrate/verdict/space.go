@@ -40,8 +40,12 @@ func (j *judge) afterDelete(op *client.Operation) say.Line {
 	if !isUp || reply.Deleted == 0 || f.size() < notableSize || f.Store().CompactRevision() >= revision {
 		return say.Line{}
 	}
+	if status.HasGrownSince(f.Store(), revision) {
+		return say.Line{}
+	}
+	same := claim.All{f.measured(), status.NotGrownSince(f.host, f.Store().Size(), revision)}
 	kept := claim.All{story.Answered(op, revision), claim.AtMost(f.host, claim.Compacted, revision-1)}
-	return say.That(f.measured(), "The database file is still %v", f.size()).Warn().
+	return say.That(same, "The database file is still %v", f.size()).Warn().
 		With(say.That(kept, "etcd keeps deleted values as history. Compact to drop them, then defragment to shrink "+
 			"the file."))
 }

@@ -67,7 +67,7 @@ func (m *Model) describe(c *picture.Canvas) {
 		"compaction "+text.Decimal(m.Revision)+" --physical --command-timeout=2m", "run until done within 3m")}
 	defrag := action.Control{Label: tr.T("Defragment"), Action: inspect.Play(lines...)}
 	disarm := action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm")}
-	remove := action.Control{Label: tr.T("Delete keys"), Action: inspect.Play(`del "" --prefix`),
+	remove := action.Control{Label: tr.T("Delete all keys"), Action: inspect.Play(`del "" --prefix`),
 		Disabled: m.Usage.Current == 0}
 
 	line, step := m.caption()

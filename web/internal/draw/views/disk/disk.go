@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -50,10 +51,10 @@ type Model struct {
 	Quorum              topic.Quorum
 	Disarmed            bool          // by the latest command
 	Wrote               topic.Request // the latest command, if it was a put and succeeded
-	Deleted             topic.Request // the user's latest change, if it was a delete that is not compacted
+	Deleted             topic.Request // the user's latest change, if it was a delete and the file is much as it left it
 	Size, InUse         []picture.Sample
-	Tiles               []Tile // the newest revisions of a small file
-	Stored              int    // how many revisions the file holds
+	Tiles               []Tile // the newest key versions of a small file
+	Stored              int    // how many key versions the file holds, tombstones included
 
 	chosen int // a member's number; 0: the foremost
 }
@@ -89,20 +90,26 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	done := w.Commanded()
 	m.Disarmed = !m.Alarm && len(done) > 0 && strings.HasPrefix(done[len(done)-1].Command.String(), "alarm disarm")
 	m.AnyAlarm, m.Quorum = len(member.Alarms()) > 0, topic.QuorumOf(status.Of(w))
-	m.readLastChange(w)
+	m.readLastChange(w, s)
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	m.Size, m.InUse = m.series(w, etcd.DBSize, s.Size()), m.series(w, etcd.DBInUse, s.SizeInUse())
 	m.Tiles, m.Stored = m.readTiles(s), s.Rows()
 }
 
 // readLastChange looks for the user's latest request that could change the file.
-func (m *Model) readLastChange(w *world.World) {
+func (m *Model) readLastChange(w *world.World, s *mvcc.Store) {
 	const searched = 2000 // operations
 	m.Wrote, m.Deleted = topic.Request{}, topic.Request{}
 	history, done := w.Observer().History(), w.Commanded()
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched); i-- {
 		op := history.Ref(i)
-		if op.Request.Load != 0 || op.Purpose.Routine() || op.Outcome != client.Acknowledged {
+		if op.Request.Load != 0 || op.Purpose.Routine() {
+			continue
+		}
+		if _, puts := op.Request.Call.(api.Put); puts && op.Outcome == client.Failed { // It is newer news than a delete.
+			return
+		}
+		if op.Outcome != client.Acknowledged {
 			continue
 		}
 		request := topic.RequestOf(op)
@@ -116,7 +123,7 @@ func (m *Model) readLastChange(w *world.World) {
 		case api.DeleteRange:
 			reply, _ := op.Response.Body.(api.DeleteReply)
 			if reply.Deleted > 0 && m.Compacted < request.Revision && request.Revision <= m.Revision &&
-				!isDefragmentedSince(w, op.Call) {
+				!isDefragmentedSince(w, op.Call) && !status.HasGrownSince(s, request.Revision) {
 				m.Deleted = request
 				return
 			}

@@ -311,17 +311,29 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 				action.Menu{Title: file.Name, Items: []action.Control{restart}})
 			continue
 		}
-		var parts []part
-		for _, e := range m.extents(i, row.W*float64(file.Size)/float64(m.scale())) {
-			parts = append(parts, m.partOf(e))
-		}
-		bar(c, row, file.Name, nameGutter, m.scale(), tr.Size(file.Size), parts...)
+		bar(c, row, file.Name, nameGutter, m.scale(), tr.Size(file.Size), m.usedAndFree(i)...)
 		label := tr.T("%s: %s, of which %s in use", file.Name, tr.Size(file.Size), tr.Size(file.InUse))
 		c.ClickableMachine(file.Name, "member "+file.Name, row, label, action.Menu{Title: file.Name, Items: []action.Control{
 			{Label: tr.T("Show its file"), Action: action.Adjust{Number: int64(i + 1)}},
 			{Label: tr.T("Defragment %s", file.Name), Action: inspect.Play(defragment(file.Name))}}})
 	}
 	return box.Y + float64(perColumn)*barRow
+}
+
+// usedAndFree returns the parts of a member's bar. Files whose sizes are rounded to the same label get the same length.
+func (m *Model) usedAndFree(member int) []part {
+	file := m.Files[member]
+	length := file.Size
+	for _, other := range m.Files {
+		if tr.Size(other.Size) == tr.Size(file.Size) {
+			length = max(length, other.Size)
+		}
+	}
+	if file.InUse >= file.Size {
+		return []part{m.partOf(extent{to: length})}
+	}
+	used := int64(float64(length) * float64(file.InUse) / float64(file.Size))
+	return []part{m.partOf(extent{to: used}), m.partOf(extent{from: used, to: length, free: true})}
 }
 
 // drawPrefixes returns where it ends.

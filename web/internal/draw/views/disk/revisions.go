@@ -61,13 +61,13 @@ func (m *Model) drawTiles(c *picture.Canvas, box scene.Rect) {
 		}
 	}
 
-	count := tr.N(m.Stored, "The file holds %d revision.", "The file holds %d revisions.", m.Stored)
+	count := tr.N(m.Stored, "The file holds %d key version.", "The file holds %d key versions.", m.Stored)
 	if hidden > 0 {
-		count = tr.T("The newest %d of %d revisions.", len(shown), m.Stored)
+		count = tr.T("The newest %d of %d key versions.", len(shown), m.Stored)
 	}
 	c.Begin("tiles")
 	c.WriteFirst(box.X, box.Y+float64(rows)*height+8, box.W, picture.Small,
-		count+" "+tr.T("Every write adds one, even a delete."), count)
+		count+" "+tr.T("A put or delete adds one for each key."), count)
 }
 
 func (t *Tile) draw(c *picture.Canvas, box scene.Rect) {

@@ -138,7 +138,7 @@ func TestTheDisksButtonsWriteDeleteCompactAndDefragment(t *testing.T) {
 	}
 
 	full := press("Fill the database")
-	if deleted := press("Delete keys"); deleted.InUse < full.InUse || !slices.Contains(u.console, "200") {
+	if deleted := press("Delete all keys"); deleted.InUse < full.InUse || !slices.Contains(u.console, "200") {
 		t.Errorf("the delete left %+v of %+v, and printed %q", deleted, full, u.console)
 	}
 	if compacted := press("Compact"); compacted.Size < full.Size || compacted.InUse > full.InUse/50 {

@@ -146,6 +146,14 @@ func measureLogs() {
 func measureFiles() {
 	ofProcess[claim.FreeBytes] = func(s subject) int64 { return s.Store().Size() - s.Store().SizeInUse() }
 	ofProcess[claim.OldVersions] = func(s subject) int64 { return int64(s.Store().Rows() - s.Store().Len()) }
+	ofProcess[claim.WrittenAfter] = func(s subject) (bytes int64) {
+		for change := range s.Store().Changes(0) {
+			if change.Revision.Main > s.at {
+				bytes += int64(len(change.KV.Key) + len(change.KV.Value))
+			}
+		}
+		return bytes
+	}
 	ofProcess[claim.AlarmCount] = func(s subject) int64 { return int64(len(s.Alarms())) }
 	ofProcess[claim.CompactsCleanly] = compactsCleanly
 	ofProcess[claim.SizeAfterDefrag] = func(s subject) int64 { return defragmentedSize(s.Store()) }

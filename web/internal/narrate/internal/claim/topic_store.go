@@ -15,6 +15,7 @@ const (
 	LongestFsync    Quantity = "longest fsync"
 	FreeBytes       Quantity = "bytes of free pages"
 	OldVersions     Quantity = "versions of keys that are not current"
+	WrittenAfter    Quantity = "bytes of keys and values written after revision"
 	IsCompacting    Quantity = "is removing compacted versions"
 	AlarmCount      Quantity = "alarms"
 	SizeAfterDefrag Quantity = "file size if it were defragmented"
