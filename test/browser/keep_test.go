@@ -178,9 +178,11 @@ func TestAnotherTabFindsALostWrite(t *testing.T) {
 // TestRunsWithoutADatabase uses a browser that keeps nothing: the page says so, and a reload still finds the run.
 func TestRunsWithoutADatabase(t *testing.T) {
 	t.Parallel()
-	s := open(t, "", drive.Setting{Before: `for (const name of ['indexedDB', 'localStorage']) {
+	s := firstVisit(t, site.URL, drive.Setting{Before: `for (const name of ['indexedDB', 'localStorage']) {
 		Object.defineProperty(window, name, { get() { throw new DOMException('closed', 'SecurityError') } });
 	}`})
+	s.Click("[data-do=controls]")
+	s.awaitCluster()
 	s.command("put /mine 1")
 	s.See("#banner", "can't save runs")
 	s.Reload()

@@ -33,9 +33,9 @@ var pictures = []canvas{
 	{"large", scene.Size{W: 1508, H: 915}},  // 1920 × 1080
 	{"desk", scene.Size{W: 1079, H: 749}},   // 1440 × 900
 	{"laptop", scene.Size{W: 1005, H: 511}}, // 1366 × 650
-	{"low", scene.Size{W: 960, H: 239}},     // 960 × 600
-	{"tablet", scene.Size{W: 820, H: 711}},  // 820 × 1100
-	{"phone", scene.Size{W: 390, H: 517}},   // 390 × 844
+	{"low", scene.Size{W: 960, H: 295}},     // 960 × 600
+	{"tablet", scene.Size{W: 820, H: 783}},  // 820 × 1100
+	{"phone", scene.Size{W: 390, H: 569}},   // 390 × 844
 }
 
 // Into fills the first picture into the text of index.html. It fails when an element that it fills is not there or not

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/web/internal/draw/textsize"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/membernames"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -178,6 +179,9 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		lines[0], lines[1] = lines[1], lines[0]
 	}
 	names := membernames.Names(d.frame.Names)
+	if d.layout.steady {
+		lines = wholeNotes(lines, names, textsize.Font{Size: size}, p.Label.W)
+	}
 	alias := names.In(m.Name)
 	if alias == m.Name {
 		alias = m.Alias
@@ -214,6 +218,11 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		out[i] = rimmed(label(x-p.At.X, box.Y-p.At.Y+lineHeight*float64(i)+12.5, line, style...), d.layout.groundAt(p.At))
 	}
 	return out
+}
+
+// wholeNotes leaves out the notes that are too wide. Half a note says nothing, and the member's menu has all of it.
+func wholeNotes(notes []string, names membernames.Names, font textsize.Font, width float64) []string {
+	return slices.DeleteFunc(notes, func(note string) bool { return font.Width(names.In(note)) > width })
 }
 
 // labelBox is the part of a member's room that lines of a size take, and where they begin or have their middle.

@@ -112,6 +112,7 @@ func checkRandomRun(t *testing.T, members int, seed uint64) {
 			pictures[i] = u.drawAfter(pictures[i], size)
 			checkLegible(t, pictures[i], size)
 			checkMembersAreClear(t, pictures[i], size)
+			checkNotesAreWhole(t, pictures[i], u.frame, size)
 			checkSidesAreLabeled(t, pictures[i], u.frame, size)
 		}
 		if t.Failed() {
@@ -141,6 +142,18 @@ func checkMembersAreClear(t *testing.T, p *picture.Picture, size scene.Size) {
 					t.Errorf("%v: %q lies on %s", size, text.text, m.Name)
 				}
 			}
+		}
+	}
+}
+
+// checkNotesAreWhole fails if a member's note ends in an ellipsis. Only the user's own names and values may.
+func checkNotesAreWhole(t *testing.T, p *picture.Picture, f *wire.Frame, size scene.Size) {
+	t.Helper()
+	for _, text := range labelsOf(p) {
+		start, isCut := strings.CutSuffix(text.text, "…")
+		isNote := func(m wire.Member) bool { return strings.HasPrefix(m.Note.Brief, start) }
+		if isCut && len(start) > 3 && slices.ContainsFunc(f.Members, isNote) {
+			t.Errorf("%v: the note %q is cut short", size, text.text)
 		}
 	}
 }
