@@ -220,7 +220,7 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 	return out
 }
 
-// wholeNotes leaves out the notes that are too wide. Half a note says nothing, and the member's menu has all of it.
+// wholeNotes leaves out the notes that are too wide. Half a note would say nothing.
 func wholeNotes(notes []string, names membernames.Names, font textsize.Font, width float64) []string {
 	return slices.DeleteFunc(notes, func(note string) bool { return font.Width(names.In(note)) > width })
 }
