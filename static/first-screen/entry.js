@@ -1,7 +1,8 @@
 // Decides whether the home page opens with the first screen or with the simulator, and keeps the first screen's place
 // in the browser's history. site.js runs the decision before the page is painted.
 import { hasClass } from '../class/pending.js';
-import { recall, remember } from '../site/settings.js';
+import { currentPage, isSingleFile, pageURL } from '../site/files.js';
+import { language, recall, remember } from '../site/settings.js';
 
 /**
  * An experiment, as the link to the run before it and the visitor's press. Both are "" before the first one.
@@ -36,8 +37,22 @@ export const showsFirstScreen = () => !document.documentElement.hasAttribute('da
 
 export const showSimulator = () => document.documentElement.toggleAttribute('data-simulator', true);
 
+/**
+ * Returns the address of the saved experiments.
+ * @param {string} code of their language
+ */
+export const savedEpisodesURL = code => pageURL(`${code}.first.previews.json`);
+
+/** Asks for the saved experiments a round trip before the page's modules can. */
+function preloadEpisodes() {
+  const link = document.createElement('link');
+  Object.assign(link, { rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href: savedEpisodesURL(language()) });
+  document.head.append(link);
+}
+
 export function chooseScreen() {
   if (opensSimulator()) showSimulator();
+  else if (currentPage() === '' && !isSingleFile) preloadEpisodes();
 
   // The buttons are painted before their script has arrived. It looks for this mark, so that no press is lost.
   document.addEventListener('click', event => {

@@ -2,7 +2,8 @@
 import { fetchSaved } from '../previews/saved.js';
 import { loadEngine } from '../simulator/engine.js';
 import { fetchCatalog } from '../site/catalog.js';
-import { isSingleFile, pageURL } from '../site/files.js';
+import { isSingleFile } from '../site/files.js';
+import { savedEpisodesURL } from './entry.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {{link: string, scenes: string[]}} Episode as web/internal/present/experiment makes it, in HTML */
@@ -15,7 +16,7 @@ import { isSingleFile, pageURL } from '../site/files.js';
  */
 async function fetchEpisodes(language) {
   if (isSingleFile) return undefined; // It has the engine from the start.
-  const saved = await fetchSaved(pageURL(`${language}.first.previews.json`)).catch(() => undefined);
+  const saved = await fetchSaved(savedEpisodesURL(language)).catch(() => undefined);
   return saved?.version === 1 ? /** @type {Saved} */ (/** @type {unknown} */ (saved)) : undefined;
 }
 
