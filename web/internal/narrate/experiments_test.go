@@ -16,7 +16,7 @@ import (
 // visits are presses on the first screen that lead to each of its sentences.
 var visits = []string{
 	"write,crash,crash,write,crash n3,restart,split,heal",
-	"split n2,heal,crash n3,restart n3",
+	"split n2,heal,crash n3,crash n2,restart n3",
 }
 
 // auditVisit audits what the first screen says during some presses.

@@ -14,7 +14,7 @@ import (
 func Crashed(w *world.World, h sim.Host, led bool) Remark {
 	down := claim.Lacks(h, claim.Up)
 	if !led {
-		return Remark{Text: say.That(down, "%v has crashed.", h)}
+		return Remark{Text: say.That(down, "%v has crashed.", h).And(leftAlone(w))}
 	}
 
 	text := say.That(claim.All{down, claim.Past{Turn: w.Turn() - 1, Claim: claim.Has(h, claim.Leads)}},
@@ -23,6 +23,16 @@ func Crashed(w *world.World, h sim.Host, led bool) Remark {
 		text = text.And(say.That(claim.Not{Claim: claim.Writable{}}, "Nothing can be written without a leader."))
 	}
 	return Remark{Text: text}
+}
+
+// leftAlone says what becomes of a leader that has no follower left, if there is one.
+func leftAlone(w *world.World) say.Sentence {
+	h := status.Of(w).Leader
+	if h == 0 || !isAlone(w, h) {
+		return say.Sentence{}
+	}
+	stepsDown := claim.After{Within: 10 * sim.Second, Claim: claim.Lacks(h, claim.Leads)}
+	return say.That(claim.All{alone(h), stepsDown}, "A leader needs a majority, so %v will soon step down.", h)
 }
 
 // Restarted is for the instant at which some members have been told to start again.

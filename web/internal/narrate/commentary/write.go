@@ -89,6 +89,8 @@ func (x Write) Sent(w *world.World) Remark {
 
 	if isAlone(w, to) {
 		text = text.And(say.That(alone(to), "That member is on its own."))
+	} else if now := status.Of(w); now.Deposed != 0 && now.Leader == to {
+		text = text.And(say.That(claim.Is(0, claim.Leader, to), "That is the new leader."))
 	} else if Leads(member(w, to)) {
 		text = text.And(say.That(claim.Has(to, claim.Leads), "That is the leader, which handles every write."))
 	}
@@ -163,7 +165,7 @@ func (x Write) stranded(w *world.World) say.Sentence {
 	if inLog.Has(at) {
 		return say.That(stuck, "%v has %s in its log, but cannot reach a second member to confirm it.", at, name)
 	}
-	return say.That(claim.All{stuck, claim.Lacks(at, claim.Leads)}, "%v cannot reach a leader to pass %s on to.",
+	return say.That(claim.All{stuck, claim.Lacks(at, claim.Leads)}, "%v has received %s, but cannot reach a leader.",
 		at, name)
 }
 

@@ -78,6 +78,9 @@ func Observe(fragment, press string, observe func(*world.World)) (Episode, error
 
 	l := player.LinkOf(d.w().Config(), d.w().Tape())
 	l.At = d.w().Now()
+	if isolated(d.w()) == 0 { // The simulator then plays on, unless a partition is waiting for the visitor.
+		l.Plays, l.From = true, l.At
+	}
 	d.play.Stamp(&l)
 	text, err := link.Encode(l)
 	return Episode{Scenes: d.finish(), Link: text}, err

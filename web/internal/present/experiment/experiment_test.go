@@ -107,6 +107,9 @@ func TestAPartitionWaitsToBeHealed(t *testing.T) {
 	if !strings.Contains(healed.Link, fmt.Sprintf(";%d+heal", decode(t, split.Link).At)) {
 		t.Errorf("the clock did not stop between %s and %s", split.Link, healed.Link)
 	}
+	if decode(t, split.Link).Plays || !decode(t, healed.Link).Plays {
+		t.Error("the simulator should open paused during the partition, and only then")
+	}
 	if got := end(healed).Members[0].Log[shownEntries-1]; got.Text != "replicas=8" || got.Replaced != "replicas=6" {
 		t.Errorf("the old leader's log ends with %+v", got)
 	}

@@ -11,7 +11,7 @@ import (
 
 // logs returns the end of each member's log, and a line below that explains it.
 func (s *Scene) logs() h.Node {
-	title := tr.T("Each member's log of writes")
+	title := tr.T("The latest writes in each log")
 	table := h.El("div", h.Role("table"), h.Label(title))
 	for i := range s.Members {
 		m := &s.Members[i]

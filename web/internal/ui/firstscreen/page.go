@@ -38,7 +38,7 @@ func (s *Scene) findings() h.Node {
 }
 
 func (s *Scene) caption() h.Node {
-	caption := h.El("p", h.Class("fs-caption"), h.Attr("aria-live", "polite"), s.Caption)
+	caption := h.El("p", h.Class("fs-caption"), h.Attr("aria-live", "polite"), h.El("span", s.Caption))
 	if s.Deed == "" {
 		caption.With(" ", h.El("span", h.Class("fs-hint"),
 			tr.T("You can also click a member to crash it, or drag a line between them.")))
