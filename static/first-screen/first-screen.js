@@ -58,7 +58,8 @@ export class FirstScreen {
     this.#element.toggleAttribute('data-live', true);
     this.#element.addEventListener('click', event => {
       const button = /** @type {Element} */ (event.target).closest('button');
-      const isDoubleClick = event.detail > 1 && button?.hasAttribute('data-press'); // It would crash two leaders.
+      // A double click would crash another leader before the visitor has seen anything.
+      const isDoubleClick = event.detail > 1 && this.#projector.isAtFirstScene && button?.hasAttribute('data-press');
       if (button && !isDoubleClick && !button.matches('[aria-disabled=true]')) this.#use(button);
     });
     addEventListener('keydown', event => this.#stepByKey(event), { signal });

@@ -41,6 +41,10 @@ export class Projector {
     this.#show();
   }
 
+  get isAtFirstScene() {
+    return this.#at === 0;
+  }
+
   play() {
     this.#element.toggleAttribute('data-playing', true);
     this.#show();
