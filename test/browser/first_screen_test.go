@@ -64,6 +64,7 @@ func TestTheFirstScreenByHandAndKeyboard(t *testing.T) {
 	s := firstVisit(t, site.URL, drive.Setting{})
 	s.Click(".fs-member[data-from=n3] button")
 	s.See(".fs-heading", "You crashed n3")
+	s.skipToTheEnd() // Or else the next click would complete a double click.
 	s.experiment("restart n3")
 
 	network := s.rect(".fs-network")
