@@ -1,7 +1,7 @@
 // Shows the scenes of an experiment one after another, each for as long as it takes to read.
 import { morph } from './morph.js';
 
-// Someone who is also looking at the picture reads about 22 characters a second. All times are in ms.
+// A scene lasts long enough to look at the picture and then read the caption. All times are in ms.
 const timeToLook = 900;
 const timePerCharacter = 45;
 /** How long a message takes to reach its receiver at the end of a scene. network.css has the same. */

@@ -316,7 +316,7 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 
 // suitsLabel reports whether a member's label may have a place.
 func (l *Layout) suitsLabel(member int, p *Place) bool {
-	const corners = 6 // Text seldom reaches this far into the corners of its room.
+	const corners = 6 // Text rarely reaches this far into the corners of its room.
 	if !l.freeForLabel(member, p.Label) || l.few() && l.rivals(p) > 0 {
 		return false
 	}

@@ -90,7 +90,11 @@ func (l *Layout) reseat(groups [][]string) {
 		l.Members[i].Name = name
 	}
 
-	l.groups, l.ways, l.ties, l.pills, l.panels = groups, nil, nil, nil, nil
+	l.groups = groups
+	l.ways = nil
+	l.ties = nil
+	l.pills = nil
+	l.panels = nil
 	if len(sides) > 1 {
 		l.shareGround(sides)
 	}

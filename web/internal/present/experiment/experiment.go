@@ -89,7 +89,10 @@ func Observe(fragment, press string, observe func(*world.World)) (Episode, error
 // begin sets up the cluster, with two writes in its logs.
 func (d *director) begin() {
 	cfg := config.Latest()
-	cfg.Members, cfg.Clients, cfg.Preset, cfg.Seed = members, 2, "etcd", seed
+	cfg.Members = members
+	cfg.Clients = 2
+	cfg.Preset = "etcd"
+	cfg.Seed = seed
 	d.err = d.play.Begin(cfg, nil)
 	d.follow(isSettled)
 	for range 2 {
