@@ -123,6 +123,16 @@ func TestAnAnswerLeavesThePictureItsSize(t *testing.T) {
 	}
 }
 
+func TestAnAnswerSaysWhenItGoesOnBelowItsCard(t *testing.T) {
+	t.Parallel()
+	s := open(t, settledRun, drive.Setting{Size: drive.Size{W: 1366, H: 650}})
+	s.enter("help")
+	s.See("#reply-open .if-cut", "Show the rest")
+	s.enter("get image -w json")
+	s.See("#reply-open .if-whole", "Open the console")
+	s.Gone("#reply-open .if-cut", "")
+}
+
 func TestAClosedAnswerStaysClosedWhileItsWatchGoesOn(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)

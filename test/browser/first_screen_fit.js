@@ -32,6 +32,26 @@ async language => {
     return lines;
   }
 
+  /** Returns the two ends of a line or of a message's flight, in percent of the picture. */
+  function endsOf(element) {
+    const [x, y, toX, toY] = ['--x', '--y', '--to-x', '--to-y']
+      .map(name => Number(getComputedStyle(element).getPropertyValue(name)));
+    return [{ x, y }, { x: toX, y: toY }];
+  }
+
+  const side = ([a, b], p) => Math.sign((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x));
+  const separates = (line, [p, q]) => side(line, p) !== side(line, q);
+
+  function checkPartition() {
+    const cuts = [...screen.querySelectorAll('.fs-cut')].map(endsOf);
+    for (const element of screen.querySelectorAll('.fs-link, .fs-request, .fs-message:not([data-lost])')) {
+      const way = endsOf(element);
+      if (cuts.some(cut => separates(cut, way) && separates(way, cut))) {
+        problems.add(`${element.dataset.way} crosses the partition`);
+      }
+    }
+  }
+
   function check() {
     const page = document.documentElement;
     const caption = screen.querySelector('.fs-caption').textContent;
@@ -66,6 +86,7 @@ async language => {
     screen.getBoundingClientRect(); // This requests the fonts that the scene needs.
     await document.fonts.ready;
     check();
+    checkPartition();
   }
   return scenes.length > 50 ? [...problems].slice(0, 12) : ['too few scenes are saved'];
 }

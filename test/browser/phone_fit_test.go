@@ -38,11 +38,16 @@ func TestTheMainPathFitsAShortPhone(t *testing.T) {
 					continue
 				}
 				s.wants("take " + l.id)
-				s.everyPage(l, func(page string) {
+				look := func(page string) {
 					if found := s.misfits(); len(found) > 0 {
 						t.Errorf("%s, %s: %s", l.id, page, strings.Join(found, "; "))
 					}
-				})
+				}
+				s.everyPage(l, look)
+
+				s.wants("lesson on")
+				s.See("#app[data-staging=false] .lesson .challenge", "")
+				look("challenge")
 			}
 		})
 	}

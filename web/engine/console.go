@@ -234,7 +234,7 @@ func (e *Engine) give(c script.Command) error {
 		if of := e.lens.Select.Of; of == wire.SelectMessage || of == wire.SelectRecord {
 			e.lens.Select = wire.Selection{} // the new branch will have others with these numbers
 		}
-		e.say(wire.LineNote, "You changed the past, so this is now branch %d. The original run is kept as its own branch.",
+		e.say(wire.LineNote, "That command ran in the past, so it started branch %d. The original run is still there.",
 			len(now))
 		e.resetPrinted()
 	}

@@ -82,7 +82,7 @@ func (e *Engine) creditExample(events *wire.Events) {
 	}
 }
 
-// exampleSetupEnd returns the time of the example's last command, or -1 if the run does not begin with the example.
+// exampleSetupEnd returns the time of the last command of the example or of the first screen's setup, or -1.
 func (e *Engine) exampleSetupEnd() sim.Time {
 	tape, _ := e.run.Tape()
 	return firstrun.SetupEnd(tape)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
@@ -16,6 +17,9 @@ import (
 //
 // On the simulator's page, a fault or a repair has no answer to wait for, so it leaves a paused run paused. The user
 // can then add another, or write to a leader before it notices. In an embed it plays, which documents rely on.
+//
+// The page also waits for the followers. They apply a write a moment after its answer, and a pause in between would
+// show them without a write that has just been called saved.
 type playout struct {
 	then       wire.Then // of the console input that is being carried out
 	atOnce     bool      // that input was typed, so its answer does not wait for slow motion
@@ -25,6 +29,8 @@ type playout struct {
 	expected   []uint64  // console commands that will end by themselves
 	serverBy   sim.Time  // until when a new API server is waited for
 	reactionBy sim.Time  // until when the reaction to a fault is
+	catchesUp  bool      // the followers are waited for too, once the expected commands have their answers
+	answeredAt sim.Time  // when they had them, or -1
 
 	keepsPause bool      // the input came while the user had the page's own run paused
 	faulted    bool      // it has given a fault or a repair
@@ -47,6 +53,7 @@ func (e *Engine) beginInput(a wire.Action) {
 	paused := !e.play.Playing || out.playing
 	out.keepsPause = paused && e.isFreePlayOnPage() && a.Then != wire.UntilSettled
 	out.faulted, out.asked = false, false
+	out.catchesUp, out.answeredAt = out.keepsPause, -1
 }
 
 // isFreePlayOnPage reports whether the wrapper is the simulator's page, without a lesson, a walkthrough or the tour.
@@ -147,13 +154,30 @@ func (e *Engine) commandRuns() bool {
 	return slices.ContainsFunc(e.playout.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
 }
 
-// unanswered reports whether a console command is still waiting for an answer that will come.
+// unanswered reports whether a console command is still waiting for an answer that will come, or for its effect.
 func (e *Engine) unanswered() bool {
+	if len(e.playout.expected) > 0 {
+		e.playout.answeredAt = e.run.World().Now()
+	}
 	e.playout.expected = slices.DeleteFunc(e.playout.expected,
 		func(id uint64) bool { return !slices.Contains(e.awaited, id) })
 	e.playout.starting = slices.DeleteFunc(e.playout.starting, e.hasStarted)
 	waiting := len(e.playout.expected)+len(e.playout.starting) > 0
-	return waiting || e.serverStarts() || e.run.World().Now() < e.playout.reactionBy
+	return waiting || e.serverStarts() || e.run.World().Now() < e.playout.reactionBy || e.followersCatchUp()
+}
+
+// catchUpMost is enough for a healthy follower, and too short to hide a slow one.
+const catchUpMost = 5 * sim.Millisecond
+
+// followersCatchUp reports whether a follower may be about to apply a write that has just been answered.
+func (e *Engine) followersCatchUp() bool {
+	w, out := e.run.World(), &e.playout
+	if !out.catchesUp || out.answeredAt < 0 || w.Now() < out.answeredAt || w.Leader() == nil {
+		return false
+	}
+	next, ok := w.NextTurn()
+	lags := func(m *etcd.Member) bool { return m.Up() && m.Applied() < w.Leader().Applied() }
+	return ok && next <= out.answeredAt+catchUpMost && slices.ContainsFunc(w.Members(), lags)
 }
 
 // playOut starts playing if the run is paused and a command is waiting for its answer, or has asked for it.

@@ -168,3 +168,23 @@ func TestALockOrAnElectionPlaysUntilItsFirstAnswer(t *testing.T) {
 		t.Error("a lock moves an embed's clock")
 	}
 }
+
+func TestAPausedWritePlaysUntilHealthyFollowersHaveAppliedIt(t *testing.T) {
+	for setup, want := range map[string]int{"": 3, "split n1,n2,c1 | n3": 2, "disk n3 slow 100": 2} {
+		for _, atOnce := range []bool{true, false} {
+			u := pauses(t, true, setup)
+			u.does(wire.Action{Kind: wire.Do, Text: "put color blue", Then: wire.UntilAnswered, AtOnce: atOnce})
+			u.waitsForPause()
+
+			holders := 0
+			for _, m := range u.engine.run.World().Members() {
+				if _, found, _ := m.Store().Get("color", 0); found {
+					holders++
+				}
+			}
+			if holders != want {
+				t.Errorf("after %q, %d members have the write, want %d (at once: %v)", setup, holders, want, atOnce)
+			}
+		}
+	}
+}

@@ -3,6 +3,7 @@ package engine
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
@@ -17,7 +18,15 @@ func (e *Engine) shownFrom() sim.Time {
 	if e.source != wire.OwnRun {
 		return 1 // Its first election is forced.
 	}
-	return e.exampleSetupEnd() + 1
+
+	// The answer to a request belongs to the setup that has sent it.
+	end := e.exampleSetupEnd()
+	for _, r := range e.run.World().Observer().Requests() {
+		if r.Operation.Call == end && r.Operation.Outcome == client.Acknowledged {
+			return r.Operation.Return + 1
+		}
+	}
+	return end + 1
 }
 
 // tellStory adds the beats to a frame. The run is shown from an instant on: see shownFrom.

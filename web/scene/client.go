@@ -79,28 +79,15 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	if box.H < 40 {
 		return out
 	}
-	note := c.Note
-	if textWidth(note, 12.5, false) > w {
-		note = strings.Replace(strings.Replace(note, "etcdserver: ", "", 1), "mvcc: ", "", 1)
-	}
-	if outcome, reason, found := strings.Cut(note, ": "); found && textWidth(note, 12.5, false) > w {
-		if outcome == tr.T("failed") { // The color says that.
-			if note = reason; reason == "database space exceeded" && textWidth(note, 12, false) > w {
-				note = outcome + ": NOSPACE"
-			}
-		} else if textWidth(outcome, 12.5, false) > w/2 {
-			note = outcome // there is no room for a useful part of the reason
-		}
-	}
 	if box.H < 60 {
 		if name = tr.T("client %s", c.Name) + ":"; textWidth(name+c.Activity, 12, true) > w || box.W < 150 {
 			name = c.Name + ":"
 		}
 		indent := 1.15*textWidth(name, 12, true) + 1 // An exported picture may get a wider font.
 		return []El{label(7, 19, name, "font-size", "12", "font-weight", "700", "fill", "var(--ink)"),
-			label(7+indent, 19, fit(c.Activity, 12, false, box.W-10-indent), "font-size", "12", "fill", "var(--ink)"),
-			label(7, 37, fit(note, 12, false, box.W-10), "font-size", "12", "fill", ink)}
+			label(7+indent, 19, shortActivity(c.Activity, 12, box.W-10-indent), "font-size", "12", "fill", "var(--ink)"),
+			label(7, 37, shortNote(c.Note, 12, box.W-10), "font-size", "12", "fill", ink)}
 	}
-	return append(out, label(side, 40, fit(c.Activity, 12.5, false, w), "font-size", "12.5", "fill", "var(--ink)"),
-		label(side, 59, fit(note, 12.5, false, w), "font-size", "12.5", "fill", ink))
+	return append(out, label(side, 40, shortActivity(c.Activity, 12.5, w), "font-size", "12.5", "fill", "var(--ink)"),
+		label(side, 59, shortNote(c.Note, 12.5, w), "font-size", "12.5", "fill", ink))
 }

@@ -18,6 +18,14 @@ type Holding struct {
 	Wrong bool // most members have another value at the same revision
 }
 
+// valueIn fits the value in a width. Part of the word for a missing key would look like the start of a value.
+func (h Holding) valueIn(font textsize.Font, width float64) string {
+	if isMissing := h.Short != ""; isMissing && font.Width(h.Value) > width {
+		return "–"
+	}
+	return font.Fit(h.Value, width)
+}
+
 // NamesKeys reports whether the members' labels have room for a Holding's Text. If not, the caller should say which
 // key the values belong to.
 func (l *Layout) NamesKeys() bool { return len(l.Members) > 0 && l.Members[0].Label.H >= tallLabel }
@@ -29,7 +37,7 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 		return nil, p
 	}
 	font, r := textsize.Font{Size: 12, Bold: true, Mono: true}, d.layout.R
-	text := font.Fit(held.Value, 2*r+4)
+	text := held.valueIn(font, 2*r+4)
 	if held.Short != "" && font.Width(held.Short) <= 2*r+12 {
 		text = held.Short
 	}
@@ -42,7 +50,7 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 		}
 		text = held.Text
 		if font.Width(text) > room {
-			text = font.Fit(held.Value, room)
+			text = held.valueIn(font, room)
 			if key, _, ok := strings.Cut(held.Text, " = "); ok && font.Width("k…="+text) <= room {
 				text = font.Fit(key, room-font.Width("="+text)) + "=" + text
 			}

@@ -254,7 +254,7 @@ func ringNote(v *wire.Server, r cache.Ring) wire.Note {
 	case !v.Ready:
 		return wire.Note{Text: tr.T("filling its cache from etcd"), Brief: tr.T("not ready"), Tone: wire.Bad}
 	case r.Len == 0:
-		return wire.Note{Text: tr.T("no events yet"), Brief: tr.T("no events yet")}
+		return wire.Note{Text: tr.T("no events yet"), Brief: tr.T("no events")}
 	}
 	brief := tr.T("cache: %d to %d", r.Oldest, r.Newest)
 	return wire.Note{Text: brief + ", " + countEvents(r.Len), Brief: brief}

@@ -1,7 +1,10 @@
-// Package firstrun holds the run that the home page opens with.
+// Package firstrun holds the commands that the home page gives before the visitor has done anything: those of the
+// simulator's example, and those of the first screen.
 package firstrun
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -34,15 +37,21 @@ var commands = func() (texts []string) {
 	return texts
 }()
 
+// FirstScreen are the commands that put something in the first screen's logs.
+var FirstScreen = []string{
+	"put replicas 1 --client c1 --endpoint n1",
+	"put replicas 2 --client c1 --endpoint n1",
+}
+
+func beginsWith(tape []world.Timed, texts []string) bool {
+	isWorded := func(t world.Timed, text string) bool { return t.Command.String() == text }
+	return len(tape) >= len(texts) && slices.EqualFunc(tape[:len(texts)], texts, isWorded)
+}
+
 // After returns the commands that follow the example's, and reports whether a run begins with those.
 func After(tape []world.Timed) (rest []world.Timed, ok bool) {
-	if len(tape) < len(commands) {
+	if !beginsWith(tape, commands) {
 		return nil, false
-	}
-	for i, text := range commands {
-		if tape[i].Command.String() != text {
-			return nil, false
-		}
 	}
 	return tape[len(commands):], true
 }
@@ -56,11 +65,12 @@ func Is(tape []world.Timed) bool {
 	return ok
 }
 
-// SetupEnd returns the time of the example's last command, or -1 if a run does not begin with the example.
+// SetupEnd returns the time of the last command that the page has given, or -1 if a run does not begin with those.
 func SetupEnd(tape []world.Timed) sim.Time {
-	rest, ok := After(tape)
-	if !ok {
-		return -1
+	for _, setup := range [][]string{commands, FirstScreen} {
+		if beginsWith(tape, setup) {
+			return tape[len(setup)-1].At
+		}
 	}
-	return tape[len(tape)-len(rest)-1].At
+	return -1
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/commentary"
+	"github.com/etcdscope/etcdscope/web/internal/playback/firstrun"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
 	"github.com/etcdscope/etcdscope/web/internal/ui/firstscreen"
 	"github.com/etcdscope/etcdscope/web/link"
@@ -95,8 +96,9 @@ func (d *director) begin() {
 	cfg.Seed = seed
 	d.err = d.play.Begin(cfg, nil)
 	d.follow(isSettled)
-	for range 2 {
-		d.follow(d.put(commentary.Visitor, 1).IsOver)
+	for _, command := range firstrun.FirstScreen {
+		d.do("%s", command)
+		d.follow(commentary.Write{Client: commentary.Visitor}.IsOver)
 		d.follow(isSettled)
 	}
 	if d.err == nil {

@@ -36,11 +36,14 @@ func (d *director) put(client sim.Host, by int) commentary.Write {
 }
 
 func (d *director) write() {
-	d.deed, d.question = tr.T("You wrote a key"), tr.T("When is a write safe?")
 	x := d.put(commentary.Visitor, 1)
 	if d.err != nil {
 		return
 	}
+
+	// Without this, the key's name is easily taken for the number of etcd's copies.
+	d.deed = tr.T("You wrote a key to scale an app to %d Pods", lastValue(d.w()))
+	d.question = tr.T("When is a write safe?")
 
 	d.counted = &x
 	d.follow(x.IsOver, x.Sent, x.Copied, x.Safe, x.Answered, x.Stranded)
@@ -63,6 +66,12 @@ func (d *director) crash(h sim.Host) {
 	if h == former {
 		d.deed, d.question = tr.T("You crashed the leader"), tr.T("How long do writes stop?")
 		lesson = electionLesson
+	}
+	switch down(d.w()).With(h).Len() {
+	case members - 1:
+		d.question = tr.T("Can one member go on alone?")
+	case members:
+		d.question = tr.T("Is the data lost?")
 	}
 	if !down(d.w()).Has(h) { // A press can arrive after the scene that offered it.
 		d.do("crash %v", h)

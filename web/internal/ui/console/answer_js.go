@@ -75,6 +75,7 @@ func (c *Console) showCard(failed bool) {
 	lines.Call("insertAdjacentHTML", "beforeend", h.HTML(c.answer.nodes(max(width, 1))))
 	c.card.Toggle("data-wide", c.answer.isWide())
 	c.card.Show(true)
+	c.card.Toggle("data-cut", lines.Get("scrollHeight").Float() > lines.Viewport().H+1)
 	lines.ScrollTo(at)
 	if errors := lines.FindAll(".err"); failed && len(errors) > 0 {
 		top := errors[len(errors)-1].Box().Y - lines.Box().Y

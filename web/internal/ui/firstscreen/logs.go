@@ -62,7 +62,7 @@ func (s *Scene) legend(title string) h.Node {
 
 	hasMark := func(m Member) bool { return slices.ContainsFunc(m.Log, func(e Entry) bool { return e.Elected }) }
 	if slices.ContainsFunc(s.Members, hasMark) {
-		line.With(h.El("i", h.Class("fs-mark")), tr.T("a new leader took over here"))
+		line.With(h.El("i", h.Class("fs-mark")), tr.T("new leader from here on, in a new color"))
 	} else {
 		line.Add(h.El("span", h.Class("fs-title"), h.Decorative(), title))
 	}

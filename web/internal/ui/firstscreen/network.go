@@ -18,7 +18,7 @@ func (s *Scene) network() h.Node {
 	}
 	for _, m := range s.Messages {
 		// The key makes it a new element, whose animation starts from the sender.
-		messages.Add(h.El("div", h.Class("fs-message"), h.Attr("data-key", m.From+m.To+m.Label), between(m.From, m.To),
+		messages.Add(h.El("div", h.Class("fs-message"), h.Attr("data-key", m.From+m.To+m.Label), s.flight(m),
 			h.Flag("data-lost", m.Lost), m.Label))
 	}
 	return h.El("div", h.Class("fs-network"), h.Role("group"), h.Label(tr.T("Cluster")), s.wires(), members, clients,
@@ -27,6 +27,26 @@ func (s *Scene) network() h.Node {
 
 // between is the attribute for something that leads from one place to another.
 func between(from, to string) any { return h.Attr("data-way", from+" "+to) }
+
+// corner is the place at which the teammate's line to n1 goes around a partition that isolates n3.
+const corner = "corner"
+
+// detours reports whether a straight line between a client and a member would cross a partition that does not separate
+// them.
+func (s *Scene) detours(client, member string) bool {
+	return s.Isolated == "n3" && client == "c2" && member == "n1"
+}
+
+// flight is the attribute for the part of a message's way on which it is drawn.
+func (s *Scene) flight(m Message) any {
+	switch {
+	case s.detours(m.From, m.To):
+		return between(corner, m.To)
+	case s.detours(m.To, m.From):
+		return between(m.From, corner)
+	}
+	return between(m.From, m.To)
+}
 
 func (s *Scene) wires() h.Node {
 	wires := h.El("svg", h.Attr("viewBox", "0 0 100 100"), h.Attr("preserveAspectRatio", "none"), h.Decorative())
@@ -42,7 +62,10 @@ func (s *Scene) wires() h.Node {
 		}
 	}
 	for _, c := range s.Clients {
-		if c.Endpoint != "" {
+		if s.detours(c.Name, c.Endpoint) {
+			add("fs-request", c.Name, corner)
+			add("fs-request", corner, c.Endpoint)
+		} else if c.Endpoint != "" {
 			add("fs-request", c.Name, c.Endpoint)
 		}
 	}

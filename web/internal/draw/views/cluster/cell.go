@@ -41,7 +41,7 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 		}
 	case OnDisk:
 		state = tr.T("on disk")
-		if m.Count.Votes && c.Figure == nil && note.Width(tr.T("unconfirmed")) <= box.W-4 {
+		if m.Count.Votes && c.Figure == nil && note.Width(tr.T("unconfirmed")) <= box.W-cellPadding {
 			state = tr.T("unconfirmed") // Without a leader, it may never be committed.
 		}
 	case Writing:

@@ -133,6 +133,7 @@ func (m *Model) drawTight(c *picture.Canvas) {
 		leastAlone      = 170
 		leastAboveClock = 204
 		leastAboveLog   = 230
+		leastOfThree    = 190 // above the log, with up to three members
 		leastInParts    = 270 // with the panels of a partition, or with API servers
 		most            = 520
 	)
@@ -152,6 +153,8 @@ func (m *Model) drawTight(c *picture.Canvas) {
 	least := float64(leastAlone)
 	if below > 0 && c.Has("clock") {
 		least = leastAboveClock
+	} else if below > 0 && len(c.Frame.Members) <= 3 {
+		least = leastOfThree
 	} else if below > 0 {
 		least = leastAboveLog
 	}

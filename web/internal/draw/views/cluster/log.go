@@ -321,7 +321,8 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 func (r *Row) DrawBehind(c *picture.Canvas, x, y, width float64) {
 	ends, style := "← "+tr.T("Its log ends at entry %d.", r.Last), picture.Note.Haloed()
 	if r.Doomed == 0 || r.doom.IsZero() {
-		c.WriteFirst(x, y, width, style, ends, style.Fit("← "+tr.T("ends at entry %d", r.Last), width))
+		c.WriteFirst(x, y, width, style, ends, "← "+tr.T("ends at entry %d", r.Last),
+			"← "+text.Decimal(int64(r.Last)))
 		return
 	}
 	doomed := "← " + r.doom.String()

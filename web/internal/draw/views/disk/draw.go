@@ -110,7 +110,10 @@ const (
 
 // drawFile returns where it ends.
 func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
-	const legendRow = 46
+	legendRow := 46.0
+	if c.Tight && c.Figure != nil {
+		legendRow = 41
+	}
 	bottom := box.Y + box.H
 	title := tr.T("Database file of %s", m.Files[m.Shown].Name)
 	if m.Alarm {

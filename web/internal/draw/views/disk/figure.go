@@ -22,6 +22,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	const (
 		tallFile     = 250 // the file's usual height, with a legend of two rows
 		lowFile      = 214 // and with a legend of one row
+		tightFile    = 226 // and with two rows that are close together
 		stackedTrend = 264 // how far down the chart begins if it is below the file
 	)
 
@@ -49,7 +50,9 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	}
 	if c.Fits() && !c.Has("trend") {
 		file.H = c.Stretch(lowFile, 310, 1, 0)
-		if c.IsNarrow() {
+		if c.Tight && c.IsNarrow() {
+			file.H = c.Stretch(tightFile, 340, 1, 2) // Its top margin is less than the one below.
+		} else if c.IsNarrow() {
 			file.H = c.Stretch(tallFile, 340, 1, 0)
 		}
 	} else if c.Fits() && c.IsNarrow() {

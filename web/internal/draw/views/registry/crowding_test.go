@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -75,28 +76,29 @@ func TestNoTextIsCrowdedOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	vietnamese, err := tr.Shared(string(po))
-	if err != nil {
-		t.Fatal(err)
-	}
 	first, _ := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
 
-	for language, catalog := range map[string]*tr.Catalog{"en": nil, "vi": vietnamese} {
+	for language, messages := range map[string]string{"en": "", "vi": string(po)} {
+		catalog, err := tr.Shared(messages)
+		if err != nil {
+			t.Fatal(err)
+		}
 		for members := 1; members <= 9; members++ {
 			t.Run(fmt.Sprint(language, "-", members), func(t *testing.T) {
 				defer tr.Hold(catalog)()
 				for seed := first; seed < first+tier.Choose[uint64](1, 12); seed++ {
-					checkRandomRun(t, members, seed)
+					checkRandomRun(t, messages, members, seed)
 				}
 			})
 		}
 	}
 }
 
-func checkRandomRun(t *testing.T, members int, seed uint64) {
+func checkRandomRun(t *testing.T, messages string, members int, seed uint64) {
 	t.Helper()
 	random, choices := rand.New(rand.NewPCG(seed, uint64(members))), strings.Split(crowdingCommands, ";")
 	u, script := openSimulator(t, 1), crowdedSetup(members, seed)
+	u.send(wire.Action{Kind: wire.Language, Text: messages})
 	u.run(script)
 
 	pictures := make([]*picture.Picture, len(stages))
@@ -112,7 +114,7 @@ func checkRandomRun(t *testing.T, members int, seed uint64) {
 			pictures[i] = u.drawAfter(pictures[i], size)
 			checkLegible(t, pictures[i], size)
 			checkMembersAreClear(t, pictures[i], size)
-			checkNotesAreWhole(t, pictures[i], u.frame, size)
+			checkWordsAreWhole(t, pictures[i], size)
 			checkSidesAreLabeled(t, pictures[i], u.frame, size)
 		}
 		if t.Failed() {
@@ -146,14 +148,15 @@ func checkMembersAreClear(t *testing.T, p *picture.Picture, size scene.Size) {
 	}
 }
 
-// checkNotesAreWhole fails if a member's note ends in an ellipsis. Only the user's own names and values may.
-func checkNotesAreWhole(t *testing.T, p *picture.Picture, f *wire.Frame, size scene.Size) {
+// endsInAName matches a text that has been shortened within one of the keys, values or names of these runs.
+var endsInAName = regexp.MustCompile(`(/|a-r|ima|sett|contro|manager, |kube|namespace|→ )[^,]*…$`)
+
+// checkWordsAreWhole fails if a text ends in an ellipsis within our own words.
+func checkWordsAreWhole(t *testing.T, p *picture.Picture, size scene.Size) {
 	t.Helper()
-	for _, text := range labelsOf(p) {
-		start, isCut := strings.CutSuffix(text.text, "…")
-		isNote := func(m wire.Member) bool { return strings.HasPrefix(m.Note.Brief, start) }
-		if isCut && len(start) > 3 && slices.ContainsFunc(f.Members, isNote) {
-			t.Errorf("%v: the note %q is cut short", size, text.text)
+	for _, l := range labelsOf(p) {
+		if strings.HasSuffix(l.text, "…") && !endsInAName.MatchString(l.text) {
+			t.Errorf("%v: %q is cut short", size, l.text)
 		}
 	}
 }
