@@ -2,6 +2,7 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -81,6 +82,21 @@ func TestTheFirstScreenByHandAndKeyboard(t *testing.T) {
 	s.See(".fs-caption", "A teammate sends")
 	s.Press(kb.ArrowLeft)
 	s.See(".fs-caption", "n2 is cut off")
+}
+
+func TestADoubleClickCrashesOneLeader(t *testing.T) {
+	t.Parallel()
+	s := firstVisit(t, site.URL, drive.Setting{})
+	s.Click("[data-press=crash]")
+	s.See(".fs-caption", "The leader, n1, has crashed")
+
+	// The browser would count two real clicks as a double click only if the machine is fast enough.
+	drive.Eval[bool](s.Page,
+		`document.querySelector('[data-press=crash]').dispatchEvent(new MouseEvent('click', {bubbles: true, detail: 2}))`)
+	s.skipToTheEnd()
+	if heading := s.Text(".fs-heading"); !strings.Contains(heading, "Writes stopped for") {
+		t.Errorf("the experiment ends with %q", heading)
+	}
 }
 
 func TestTheFirstScreenByTouch(t *testing.T) {
