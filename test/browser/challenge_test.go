@@ -122,3 +122,13 @@ func TestTheMenuLeavesAChallengeReadable(t *testing.T) {
 		t.Error("the menu covers the task")
 	}
 }
+
+func TestAShortPhoneShowsAChallengesLatestAnswer(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "C7", 99, shortPhone)
+	s.enter("etcdctl del /reports/ --prefix")
+	s.See(".last-answer", "")
+	if answer, room := s.rect(".last-answer"), s.rect(".drawer-body"); answer.Y+answer.H > room.Y+room.H {
+		t.Errorf("the answer at %v is out of sight in %v", answer, room)
+	}
+}

@@ -133,6 +133,18 @@ func TestAnAnswerSaysWhenItGoesOnBelowItsCard(t *testing.T) {
 	s.Gone("#reply-open .if-cut", "")
 }
 
+func TestCertificatesKeepTheirRoomInANewRunWithMachines(t *testing.T) {
+	t.Parallel()
+	s := open(t, settledRun, drive.Setting{})
+	s.wants("panel certificates")
+	s.ClickText("#tools button", "Start a new run with kubeadm")
+	s.See("#scene", "server.crt")
+	s.Settle()
+	if s.Sees("#lines", "") {
+		t.Error("the console has opened")
+	}
+}
+
 func TestAClosedAnswerStaysClosedWhileItsWatchGoesOn(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)

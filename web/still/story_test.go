@@ -128,6 +128,17 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 		"kubectl reads without a quorum": {
 			commands: "controlplane start\nrun 3s\ncrash n2\ncrash n3\nrun 3s\nkubectl get pods\nrun 70s",
 			inOrder:  []string{"✕ kubectl get failed", "Its reads need a quorum too"}},
+		"kubectl without an API server or a quorum": {
+			commands: "crash n2\ncrash n3\nrun 3s\nkubectl get pods\nrun 1s",
+			inOrder:  []string{"✕ kubectl get failed"},
+			not:      "Its reads need a quorum"},
+		"a mistyped kubectl without a quorum": {
+			commands: "apiserver add\nrun 3s\ncrash n2\ncrash n3\nrun 3s\nkubectl get pds\nrun 1s",
+			inOrder:  []string{"✕ kubectl get failed", "doesn't have a resource type"},
+			not:      "Its reads need a quorum"},
+		"a second client's write": {
+			commands: "put replicas 8 --client c2\nrun 1s",
+			inOrder:  []string{"had c2 send the write replicas=8"}},
 		"a learner's first start": {
 			commands: "member add n4 --learner\nrun 1s\nrestart n4\nrun 1s",
 			inOrder:  []string{"started n4"},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -178,6 +179,21 @@ func timers(c script.Timers) string {
 		return tr.T("Let %s time out first", c.First[0])
 	}
 	return tr.T("Spread the election timers")
+}
+
+// Instruction is Action for someone who is told to give the command. It must not read as a different one, so it has the
+// whole of a short command, and marks what it leaves out of a long one.
+func Instruction(t wire.Transcript) string {
+	const maxCharacters = 26
+	switch {
+	case t.Command == "" || t.Event:
+		return Action(t)
+	case utf8.RuneCountInString(t.Shown) <= maxCharacters && !strings.Contains(t.Shown, "\n"):
+		return tr.T("Run %s", t.Shown)
+	case Action(t) == tr.T("Run %s", t.Shown):
+		return Action(t)
+	}
+	return Action(t) + "…"
 }
 
 // Action names what giving a command does, briefly enough for a button. Without a command, time passes.

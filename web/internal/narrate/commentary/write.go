@@ -122,7 +122,12 @@ func (x Write) Safe(w *world.World) Remark {
 	synced := claim.Each(onDisk.All(), func(h sim.Host) claim.Claim { return claim.AtLeast(h, claim.Synced, r.Index) })
 	applied := claim.Not{Claim: claim.Unapplied{Request: r.Operation.Request.ID}}
 	safe := claim.All{inLogs(r, inLog), synced, claim.After{Within: sim.Second, Claim: applied}}
-	return Remark{Text: say.That(safe, "%v have it on disk. That is a majority, so the write is safe.", onDisk)}
+	text := say.That(safe, "%v have it on disk. That is a majority, so the write is safe.", onDisk)
+	if leader := status.Of(w).Leader; inLog.Has(leader) && !onDisk.Has(leader) {
+		isWriting := claim.All{claim.Has(leader, claim.Leads), claim.AtMost(leader, claim.Synced, r.Index-1)}
+		text = text.And(say.That(isWriting, "The leader's copy can come later."))
+	}
+	return Remark{Text: text}
 }
 
 // Answered is the OK leaving for the client.

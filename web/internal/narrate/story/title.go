@@ -273,6 +273,10 @@ func (a action) ofClient(gave claim.Claim) say.Sentence {
 	case script.InformerAdd:
 		return say.That(gave, "started to watch %s", c.Resource)
 	case script.Call:
+		// Writes from two clients compete, as in a partition, so it matters whose this one is.
+		if put, isPut := c.Whole().(api.Put); isPut && c.Client != "" && c.Client != "c1" {
+			return say.That(gave, "had %s send the write %s", string(c.Client), Pair(put))
+		}
 		return callPhrase(gave, c.Whole())
 	}
 	return say.Sentence{}

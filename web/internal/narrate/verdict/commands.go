@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -32,7 +33,7 @@ func (j *judge) programs() (findings []Finding) {
 		}
 		line := exitLine(p)
 		if line.Tone == wire.Bad {
-			line.Detail = j.readNeedsQuorum(p.Command).And(line.Detail) // The error comes last, as it has no period.
+			line.Detail = j.readNeedsQuorum(p).And(line.Detail) // The error comes last, as it has no period.
 		}
 		if !line.IsZero() && len(findings) < maxExits {
 			findings = append(findings, Finding{Line: line, isRequest: true, isLatest: true})
@@ -77,10 +78,17 @@ func exitLine(p *console.Printed) say.Line {
 		With(say.That(exited, "Members that start from it form a new cluster."))
 }
 
-// readNeedsQuorum is for kubectl get during an outage, of which the headline only says that it stops writes.
-func (j *judge) readNeedsQuorum(c script.Command) say.Sentence {
-	kubectl, isKubectl := c.(script.Kubectl)
+// waitedInVain matches kubectl's errors for a request that an API server has accepted and could not answer in time.
+var waitedInVain = regexp.MustCompile(`INTERNAL_ERROR|Timeout|timed out|deadline exceeded`)
+
+// readNeedsQuorum is for kubectl get during an outage, of which the headline only says that it stops writes. It is
+// silent if the command has failed for another reason, such as a typo or an API server that is down.
+func (j *judge) readNeedsQuorum(p *console.Printed) say.Sentence {
+	kubectl, isKubectl := p.Command.(script.Kubectl)
 	if !isKubectl || kubectlName(kubectl) != "kubectl get" || j.now.Condition != status.NoQuorum {
+		return say.Sentence{}
+	}
+	if _, stderr, _ := p.Text(); !waitedInVain.MatchString(stderr) {
 		return say.Sentence{}
 	}
 	return say.That(claim.Not{Claim: claim.Writable{}},

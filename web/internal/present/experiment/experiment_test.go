@@ -125,6 +125,20 @@ func decode(t *testing.T, fragment string) link.Run {
 }
 
 // Every press is tried in every state, because one that has waited for the engine may arrive in any.
+func TestACrashDuringAPartitionLeavesBothSidesAloneWithTheirWrites(t *testing.T) {
+	last := end(after(t, "split n3", "crash n1"))
+	for _, m := range last.Members[1:] {
+		if !m.Alone {
+			t.Errorf("%s is not drawn as alone, and says %q", m.Name, m.Side)
+		}
+	}
+	for _, c := range last.Clients {
+		if c.Command == "" {
+			t.Errorf("%s has lost its write", c.Title)
+		}
+	}
+}
+
 func TestExperimentsWorkInAnyOrder(t *testing.T) {
 	presses := []string{Write, Crash, Split, Heal, Restart, "crash n2", "restart n1", "split n3"}
 	var try func(from Episode, path []string)

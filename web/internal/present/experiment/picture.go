@@ -29,6 +29,7 @@ func membersOf(w *world.World, since sim.Time) (list []firstscreen.Member) {
 		m := member(w, h)
 		shown := firstscreen.Member{Name: h.String(), Role: roleOf(w, h), Side: sideOf(w, h), Log: logs[i],
 			Click: firstscreen.Button{Press: Crash + " " + h.String(), Label: tr.T("Crash %v", h)}}
+		shown.Alone = shown.Side != "" && commentary.Reached(w, h).Len() < commentary.Majority
 		if !m.Up() {
 			shown.Click = firstscreen.Button{Press: Restart + " " + h.String(), Label: tr.T("Restart %v", h)}
 		} else if kv, found, _ := m.Store().Get(key, 0); found {
@@ -71,6 +72,9 @@ func sideOf(w *world.World, h sim.Host) string {
 
 // clientsOf reads the clients' writes since an instant. The teammate is there only when the experiment needs one.
 func clientsOf(w *world.World, since sim.Time) (list []firstscreen.Client) {
+	if isolated(w) != 0 { // The writes of a partition stay in sight until it is healed.
+		since = min(since, splitAt(w))
+	}
 	for _, h := range []sim.Host{commentary.Visitor, teammate} {
 		shown := firstscreen.Client{Name: h.String(), Title: tr.T("You"), Outcome: tr.T("idle")}
 		if h == teammate {

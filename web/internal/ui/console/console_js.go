@@ -30,6 +30,7 @@ type Console struct {
 	wantsPassword bool // and waits for one
 	docked        bool // it is a pane of a drill
 	terminal      bool // the run has hosts=
+	opensItself   bool // and its output opens without being asked to
 
 	session  Session
 	attached bool // the output belongs to the session
@@ -229,7 +230,7 @@ func (c *Console) Print(lines []wire.Line) {
 	c.answer.add(lines)
 	long := urgent || last.Kind != wire.LineTyped && !c.fitsBesidePrompt(last)
 	switch {
-	case long && c.terminal:
+	case long && c.opensItself:
 		c.showOutput(true)
 	case long || c.ShowsAnswer():
 		c.showCard(last.Kind == wire.LineErr)

@@ -18,8 +18,10 @@ func (c *Console) Dock(on bool) {
 	c.env.SetState("prompt", "")
 }
 
-// SetTerminal says whether the run has hosts=. The console is the main way to act on such a run, so its output opens.
-func (c *Console) SetTerminal(on bool) {
+// SetTerminal says whether the run has hosts=. The console is the main way to act on such a run, so its output opens
+// if the picture can spare the room.
+func (c *Console) SetTerminal(on, hasRoom bool) {
+	c.opensItself = on && hasRoom
 	if on == c.terminal {
 		return
 	}
@@ -29,7 +31,7 @@ func (c *Console) SetTerminal(on bool) {
 }
 
 func (c *Console) revealTerminal() {
-	if c.terminal && c.env.IsSitePage() {
+	if c.opensItself && c.env.IsSitePage() {
 		c.env.SetState("prompt", "open")
 		c.showOutput(true)
 	}

@@ -56,14 +56,21 @@ func (s *Scene) legend(title string) h.Node {
 		for i := range c.Need {
 			line.Add(h.El("i", h.Flag("data-has", i < c.Have)))
 		}
-		line.Add(h.Text(tr.T("%d of the %d copies that it needs", min(c.Have, c.Need), c.Need)))
+		line.Add(h.Text(tr.T("copies on disk: %d; needed: %d", c.Have, c.Need)))
 		return line
 	}
 
-	hasMark := func(m Member) bool { return slices.ContainsFunc(m.Log, func(e Entry) bool { return e.Elected }) }
-	if slices.ContainsFunc(s.Members, hasMark) {
-		line.With(h.El("i", h.Class("fs-mark")), tr.T("new leader from here on, in a new color"))
-	} else {
+	var marked []Entry
+	for _, m := range s.Members {
+		marked = append(marked, slices.DeleteFunc(slices.Clone(m.Log), func(e Entry) bool { return !e.Elected })...)
+	}
+	mark := h.El("i", h.Class("fs-mark"))
+	switch {
+	case slices.ContainsFunc(marked, func(e Entry) bool { return e.State == Committed }):
+		line.With(mark, tr.T("a new leader's writes have a new color"))
+	case len(marked) > 0:
+		line.With(mark, tr.T("a new leader took over here"))
+	default:
 		line.Add(h.El("span", h.Class("fs-title"), h.Decorative(), title))
 	}
 	return line

@@ -84,7 +84,7 @@ func (s *Scene) member(m *Member) h.Node {
 		h.El("div", h.Class("fs-labels"),
 			h.El("code", h.Flag("data-stale", m.Stale), m.Value),
 			h.El("span", m.Note),
-			h.El("b", h.Flag("data-alone", m.Name == s.Isolated), m.Side)))
+			h.El("b", h.Flag("data-alone", m.Alone), m.Side)))
 }
 
 func roleName(r Role) string {

@@ -48,6 +48,7 @@ type Member struct {
 	Stale bool   // it is cut off from members that have a newer value
 	Note  string
 	Side  string // how many members are on its side of a partition; only one of them says so
+	Alone bool   // it can reach no other running member
 	Click Button
 	Log   []Entry // the same positions in every member
 }

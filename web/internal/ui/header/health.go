@@ -91,8 +91,11 @@ func (s health) headline() h.Node { return h.El("b", h.El("i", h.Decorative()), 
 // Health returns the button that shows the cluster's health.
 func Health(f *wire.Frame) []h.Node {
 	s := summarize(f)
-	return h.List(widget.Dropdown(action.HealthMenu, h.Class("quiet health "+s.tone.String()), s.headline(),
-		h.El("span", " · "+strings.Join(s.details, " · "))))
+	details := h.El("span")
+	for _, text := range s.details {
+		details.Add(h.El("span", " · "+text))
+	}
+	return h.List(widget.Dropdown(action.HealthMenu, h.Class("quiet health "+s.tone.String()), s.headline(), details))
 }
 
 // HealthMenu lists the facts behind the cluster's health. Each leads to where there is more about it.

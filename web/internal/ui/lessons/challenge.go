@@ -1,6 +1,8 @@
 package lessons
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -34,7 +36,8 @@ func (x *Index) challengePage(l *wire.LessonCard) page {
 	cutOff := !c.Solved && last >= 0 && len(l.Directed.Commands[last].Output) > 2
 	p := page{where: tr.T("Challenge"), content: []any{
 		h.El("div", h.Key("turn"), h.Class("your-turn"), x.colored("challenge", l.Act), h.El("small", how)),
-		controls(l), news, h.If(!c.Solved, hints(l)), transcript(l.Directed, cutOff)}}
+		controls(l), news, h.If(!c.Solved && !cutOff, lastAnswer(l.Directed)), h.If(!c.Solved, hints(l)),
+		transcript(l.Directed, cutOff)}}
 	p.buttons = h.List(h.Button(action.InLesson(wire.LessonReset), h.Key("reset"),
 		h.If(c.Moves == 0, h.State("aria-disabled", true)), tr.T("Reset")))
 	if c.Solved {
@@ -47,4 +50,14 @@ func (x *Index) challengePage(l *wire.LessonCard) page {
 		h.If(len(l.Hints) == l.HintsAll, h.State("aria-disabled", true)), tr.T("Hint")),
 		showMe(action.InLesson(wire.LessonSolution), tr.T("Show me")))
 	return p
+}
+
+// lastAnswer repeats what the latest command has printed, for a phone whose picture has no room for it.
+func lastAnswer(d *wire.Directed) any {
+	if len(d.Commands) == 0 {
+		return nil
+	}
+	output := d.Commands[len(d.Commands)-1].Output
+	return h.If(len(output) > 0,
+		h.El("pre", h.Key("answer"), h.Class("step-output last-answer"), strings.Join(output, "\n")))
 }

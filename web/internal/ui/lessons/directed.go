@@ -54,7 +54,7 @@ func (x *Index) stepPage(l *wire.LessonCard) page {
 	p.content = []any{h.El("div", h.Key("says"), h.Attr("aria-live", "polite"), x.colored(class, l.Act))}
 	p.buttons = h.List(primary(onward, label, !d.Playing || d.Beat != ""))
 	if len(d.Offers) > 0 {
-		doIt := cmdtext.Action(d.Offers[0].Transcript)
+		doIt := cmdtext.Instruction(d.Offers[0].Transcript)
 		p.content, p.buttons = append(p.content, yourTurn(d.Offers[0])), h.List(showMe(onward, doIt))
 	}
 	p.content = append(p.content, h.If(d.Beat != "", h.El("p", h.Key("beat"), h.Class("your-turn"), d.Beat)))
@@ -64,7 +64,7 @@ func (x *Index) stepPage(l *wire.LessonCard) page {
 
 // yourTurn says how to take a step.
 func yourTurn(o wire.Offer) h.Node {
-	what := cmdtext.Action(o.Transcript)
+	what := cmdtext.Instruction(o.Transcript)
 	how := tr.T("%s: press what is outlined in the picture.", what)
 	switch name := o.Shape[strings.LastIndex(o.Shape, " ")+1:]; {
 	case o.Shape == stepview.Handle:

@@ -100,6 +100,11 @@ func (s *Shell) controls() []action.Control {
 
 func isTerminal(f *wire.Frame) bool { return f.Run.Hosts != "" && f.Lesson.ID == "" }
 
+// setTerminal leaves the output closed under the Certificates view, which has buttons for its commands.
+func (s *Shell) setTerminal(f *wire.Frame) {
+	s.console.SetTerminal(isTerminal(f), f.View != "certificates")
+}
+
 // paintOverlays paints what opens on demand.
 func (s *Shell) paintOverlays(f *wire.Frame) {
 	s.forms.Paint()
@@ -108,7 +113,7 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 	s.course.Paint(f)
 	s.class.ShowSlide(f)
 	s.console.Dock(f.Lesson.OnCall)
-	s.console.SetTerminal(isTerminal(f))
+	s.setTerminal(f)
 	if alert := s.announcer.Alert(f); alert != "" {
 		s.env.SetText("alert", s.env.Names().Show(alert))
 	}

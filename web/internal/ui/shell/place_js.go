@@ -22,7 +22,7 @@ func (s *Shell) followPlace(r *wire.Reply) {
 	if moved := s.keeper.Follow(r.Kept, s.course.Place(f)); !moved && !isNew {
 		return
 	}
-	s.console.SetTerminal(isTerminal(f))
+	s.setTerminal(f)
 	switch {
 	case f.Lesson.ID == "":
 		s.console.Attach(console.Session{Lifetime: ui.Tab, Key: "console", Run: s.keeper.RunID()}, true)

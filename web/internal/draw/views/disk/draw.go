@@ -116,6 +116,9 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 	}
 	bottom := box.Y + box.H
 	title := tr.T("Database file of %s", m.Files[m.Shown].Name)
+	if c.Tight && c.Figure != nil { // A lesson may have had to leave out the meter that says it.
+		title = tr.T("File of %s: %s", m.Files[m.Shown].Name, tr.Size(m.Files[m.Shown].Size))
+	}
 	if m.Alarm {
 		label := tr.T("NOSPACE alarm")
 		c.BeginAt("alarm", box.X, box.Y)
@@ -198,6 +201,8 @@ func (m *Model) drawSquares(c *picture.Canvas, box scene.Rect, drawKey func(part
 	note := tr.T("Each square is %s.", tr.Size(int64(cell)))
 	if m.scale() < m.Quota {
 		note = tr.T("The file, magnified. Each square is %s.", tr.Size(int64(cell)))
+	} else if float64(m.Files[m.Shown].Size) < remainingPart*cell { // The smallest part gets a whole square.
+		note = tr.T("Each square is up to %s.", tr.Size(int64(cell)))
 	}
 	c.WriteFirst(box.X, box.Y+float64(rows)*step+10, box.W, picture.Small,
 		note+" "+tr.T("Overhead is each revision's metadata and the unused parts of pages."), picture.Small.Fit(note, box.W))
@@ -217,13 +222,15 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) scene.Rect {
 		label = tr.T("under 1%% of the quota")
 	case percent == 100 && size > m.Quota:
 		label, color = tr.T("just over the quota"), picture.Bad
+	case percent == 100 && size < m.Quota:
+		label, color = tr.T("just under the quota"), picture.Bad
 	case percent >= 100:
 		color = picture.Bad
 	case percent >= warningPercent:
 		color = picture.Slow
 	}
-	track := scene.Rect{X: box.X, Y: box.Y - 2, W: box.W - picture.Strong.Width(tr.T("under 1%% of the quota")) - 10,
-		H: 14}
+	labelWidth := max(picture.Strong.Width(tr.T("under 1%% of the quota")), picture.Strong.Width(label))
+	track := scene.Rect{X: box.X, Y: box.Y - 2, W: box.W - labelWidth - 10, H: 14}
 	c.BeginAt("gauge", box.X, box.Y)
 	c.Box(track, 4, picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1})
 	c.Write(track.X+track.W+10, box.Y+5, label, picture.Strong)

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/picture"
+	"github.com/etcdscope/etcdscope/web/internal/draw/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
@@ -25,8 +26,11 @@ func (m *Model) drawWrites(c *picture.Canvas) {
 		minPlotHeight = 150
 	)
 
-	box := c.HeadingWithButton(c.Area, tr.T("Writes per second"),
-		tr.T("This is a moving average, so it takes a moment to fall or rise."),
+	explanation := tr.T("This is a moving average, so it takes a moment to fall or rise.")
+	if !inspect.Loaded(c.Frame) { // Or else a rate of zero would look like an outage.
+		explanation = tr.T("No load is running. The rate is a moving average.")
+	}
+	box := c.HeadingWithButton(c.Area, tr.T("Writes per second"), explanation,
 		action.Control{Label: tr.T("All metrics"), Action: action.Adjust{Setting: setDashboard}})
 	offer(c)
 
