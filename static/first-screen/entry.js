@@ -6,7 +6,8 @@ import { language, recall, remember } from '../site/settings.js';
 
 /**
  * An experiment, as the link to the run before it and the visitor's press. Both are "" before the first one.
- * @typedef {{from: string, press: string}} Entry
+ * It is marked once the visitor has gone on from there to the simulator.
+ * @typedef {{from: string, press: string, wasLeft?: boolean}} Entry
  */
 
 /** @type {Entry} */
@@ -25,6 +26,18 @@ function isInUse() {
   } catch {
     return false;
   }
+}
+
+/**
+ * Adds a history entry for the simulator. A visitor who has only come back from there gets their run as they left it,
+ * which the simulator opens if the entry names none.
+ * @param {Entry} entry
+ * @param {string} link to its end
+ */
+export function leaveEntry(entry, link) {
+  const resumes = entry.wasLeft && isInUse();
+  keepEntry({ ...entry, wasLeft: true });
+  history.pushState(resumes ? null : { etcdscope: link }, '');
 }
 
 function opensSimulator() {

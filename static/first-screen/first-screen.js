@@ -3,7 +3,7 @@
 import { loadEngine } from '../simulator/engine.js';
 import { language, onLanguage, recall, remember } from '../site/settings.js';
 import { keepOffline, savesData } from '../site/update.js';
-import { beginning, storedEntry, keepEntry, preferSimulator, showSimulator } from './entry.js';
+import { beginning, storedEntry, keepEntry, leaveEntry, preferSimulator, showSimulator } from './entry.js';
 import { Episodes, Refusal } from './episodes.js';
 import { Projector } from './projector.js';
 import { listenForStrokes } from './stroke.js';
@@ -143,6 +143,7 @@ export class FirstScreen {
     this.#queue.unshift(press); // An impatient second press counts once.
     try {
       await this.#restored;
+      await this.#projector.finish();
       if (press === allControls) await this.#openControls();
       else await this.#play({ from: this.#link, press });
     } catch (error) {
@@ -197,7 +198,7 @@ export class FirstScreen {
 
     this.offersTour = this.#queue[0] === allControls && !recall('tour');
     if (this.offersTour) remember('tour', 'offered');
-    history.pushState({ etcdscope: this.#link }, '');
+    leaveEntry(this.#entry, this.#link);
     this.#end();
   }
 

@@ -6,12 +6,16 @@ const timeToLook = 900;
 const timePerCharacter = 45;
 /** How long a message takes to reach its receiver at the end of a scene. network.css has the same. */
 const timeToArrive = 400;
+/** How long the end of an interrupted experiment is shown. */
+const timeToGlance = 1200;
 
 export class Projector {
   /** @type {string[]} */
   #scenes = [];
   #at = 0;
   #timer = 0;
+  /** The last scene has been shown, even if a replay has gone back since. */
+  #hasEnded = true;
   #element;
   #onRead;
 
@@ -28,6 +32,7 @@ export class Projector {
   start(scenes) {
     this.#scenes = scenes;
     this.#at = 0;
+    this.#hasEnded = false;
     this.play();
   }
 
@@ -68,6 +73,21 @@ export class Projector {
     else this.#show();
   }
 
+  /**
+   * Briefly shows the end of an experiment that the visitor is interrupting. Whatever comes next begins there, and
+   * would otherwise seem to begin here: a write that no disk has yet would seem to survive its leader's crash.
+   */
+  async finish() {
+    if (this.#hasEnded) return;
+    const pressed = [...this.#element.querySelectorAll('[aria-busy]')];
+    this.#at = this.#scenes.length - 1;
+    this.#show();
+    pressed.forEach(button => button.setAttribute('aria-busy', 'true'));
+    this.#element.toggleAttribute('data-finishing', true);
+    await new Promise(resolve => window.setTimeout(resolve, timeToGlance));
+    this.#element.removeAttribute('data-finishing');
+  }
+
   stop() {
     clearTimeout(this.#timer);
   }
@@ -82,6 +102,7 @@ export class Projector {
     const caption = element.querySelector('.fs-caption')?.textContent ?? '';
     const time = timeToLook + timePerCharacter * caption.length;
     if (this.#at === this.#scenes.length - 1) {
+      this.#hasEnded = true;
       this.#timer = window.setTimeout(this.#onRead, time);
     } else if (element.hasAttribute('data-playing')) {
       this.#timer = window.setTimeout(() => this.#moveOn(), time - timeToArrive);

@@ -99,6 +99,37 @@ func TestADoubleClickCrashesOneLeader(t *testing.T) {
 	}
 }
 
+func TestAnInterruptedExperimentShowsItsEndFirst(t *testing.T) {
+	t.Parallel()
+	s := firstVisit(t, site.URL, drive.Setting{})
+	s.Click("[data-press=write]")
+	s.Click("[data-do=pause]")
+	s.Click("[data-press=crash]")
+	s.See(".fs-finding", "replicas=3 is saved")
+	s.See(".fs-caption", "The leader, n1, has crashed")
+}
+
+func TestGoingBackAndOnAgainKeepsTheSimulatorsRun(t *testing.T) {
+	t.Parallel()
+	s := firstVisit(t, site.URL, drive.Setting{})
+	s.experiment("write")
+	s.Click("[data-do=controls]")
+	s.awaitCluster()
+	s.enter("crash n3")
+	s.See("#health", "2 of 3")
+	s.Wait("the run to be stored", `sessionStorage['etcdscope.own']?.includes('crash')`)
+
+	s.travel(-1)
+	s.See(".fs-finding", "replicas=3 is saved")
+	s.Click("[data-do=controls]")
+	s.See("#health", "2 of 3")
+
+	s.travel(-1)
+	s.experiment("split") // The simulator then opens on this experiment instead.
+	s.Click("[data-do=controls]")
+	s.See("#scene .cut", "")
+}
+
 func TestTheFirstScreenByTouch(t *testing.T) {
 	t.Parallel()
 	s := firstVisit(t, site.URL, drive.Setting{Phone: true})

@@ -136,6 +136,12 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			commands: "apiserver add\nrun 3s\ncrash n2\ncrash n3\nrun 3s\nkubectl get pds\nrun 1s",
 			inOrder:  []string{"✕ kubectl get failed", "doesn't have a resource type"},
 			not:      "Its reads need a quorum"},
+		"a write to a member on the other side": {
+			commands: "split n3,c1 | n1,n2\nput image v2 --endpoint n1\nrun 8s",
+			inOrder:  []string{"image=v2 was never sent", "It is cut off from n1."}},
+		"a watch on an empty prefix": {
+			commands: "watch '' --prefix\nrun 1s",
+			inOrder:  []string{"started a watch on every key", "c1 is watching every key"}},
 		"a second client's write": {
 			commands: "put replicas 8 --client c2\nrun 1s",
 			inOrder:  []string{"had c2 send the write replicas=8"}},

@@ -265,7 +265,7 @@ func (a action) onSimulator(gave claim.Claim) say.Sentence {
 func (a action) ofClient(gave claim.Claim) say.Sentence {
 	switch c := a.commands[0].Command.(type) {
 	case script.Watch:
-		return say.That(gave, "started a watch on %s", Key(c.Key))
+		return say.That(gave, "started a watch on %s", Watched(c.Key))
 	case script.Lock:
 		return say.That(gave, "asked for the lock “%s”", Key(c.Name))
 	case script.Elect:

@@ -29,6 +29,14 @@ func Key(key string) string {
 	return readings.Key(key)
 }
 
+// Watched returns the first key of a watch as a sentence names it. A watch on an empty prefix begins at a zero byte.
+func Watched(key string) string {
+	if key == "\x00" {
+		return tr.T("every key")
+	}
+	return Key(key)
+}
+
 // Pair returns a write as a sentence names it: replicas=3.
 func Pair(put api.Put) string {
 	value := tr.Clip(readings.Value(put.Value), maxName)

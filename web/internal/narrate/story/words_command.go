@@ -53,7 +53,7 @@ func commandLine(w *world.World, p *part) say.Line {
 	case script.ControllerAdd:
 		return say.That(gave, "Kubernetes controllers start").Plain()
 	case script.Watch:
-		return say.That(gave, "A client starts to watch %s", Key(c.Key)).Plain()
+		return say.That(gave, "A client starts to watch %s", Watched(c.Key)).Plain()
 	case script.Lock:
 		return say.That(gave, "A client asks for the lock “%s”", Key(c.Name)).Plain()
 	case script.Elect:

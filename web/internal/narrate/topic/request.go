@@ -47,11 +47,12 @@ func (r *Request) QuotedError() say.Sentence { return say.Quote(r.ended(), r.Err
 
 // Failure is for a request that has ended with an error. A write that timed out has not necessarily failed.
 func (r *Request) Failure() say.Line {
+	asked := claim.Asked{Request: r.ID, Client: r.Client}
 	if r.Outcome == client.Indeterminate && !r.IsRead {
-		return say.That(r.ended(), "The client got an error, and cannot tell whether its request took effect.").Bad().
-			With(r.QuotedError())
+		return say.That(claim.All{asked, r.ended()}, "%v got an error, and cannot tell whether its request took effect.",
+			r.Client).Bad().With(r.QuotedError())
 	}
-	return say.That(r.failed(), "The request failed.").Bad().With(r.QuotedError())
+	return say.That(claim.All{asked, r.failed()}, "%v's request failed.", r.Client).Bad().With(r.QuotedError())
 }
 
 func (r *Request) failed() claim.Claim {

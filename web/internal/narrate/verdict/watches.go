@@ -23,7 +23,7 @@ func (j *judge) watches() (findings []Finding) {
 		isNew := x.Since >= max(j.experiment.Acted, j.since) && x.Purpose.Task != 0 && x.ID > 0
 		if isNew && x.Created && !x.Ended {
 			open := claim.Watching{Client: c.Host, Key: x.Request.Key}
-			line := say.That(open, "%v is watching %s", c.Host, story.Key(x.Request.Key)).Good()
+			line := say.That(open, "%v is watching %s", c.Host, story.Watched(x.Request.Key)).Good()
 			findings = append(findings, Finding{Line: line, isLatest: true})
 		}
 	}
@@ -32,7 +32,7 @@ func (j *judge) watches() (findings []Finding) {
 
 func watchLine(x *observer.Incident) say.Line {
 	canceled := claim.Canceled{Client: x.Host, Key: x.Key, Err: x.Err}
-	line := say.That(canceled, "%v's watch on %s was canceled", x.Host, story.Key(x.Key)).Warn()
+	line := say.That(canceled, "%v's watch on %s was canceled", x.Host, story.Watched(x.Key)).Warn()
 	switch x.Err {
 	case api.ErrCompacted:
 		return line.With(say.That(canceled, "It needed history that had been compacted, so it has to read the keys again."))
@@ -82,6 +82,6 @@ func (j *judge) heldUpLine(h sim.Host, x *client.Watch) say.Line {
 	if reason.IsZero() || !readings.LacksChange(x, j.w.Members()[j.newest().Number()-1].Store()) {
 		return say.Line{}
 	}
-	return say.That(lacks, "%v's watch on %s has not received the latest change", h, story.Key(x.Request.Key)).Warn().
+	return say.That(lacks, "%v's watch on %s has not received the latest change", h, story.Watched(x.Request.Key)).Warn().
 		With(reason)
 }

@@ -127,7 +127,7 @@ func (j *judge) writeLine(x write) say.Line {
 			return say.That(claim.All{noEffect, story.Answered(op)}, "Earlier, %s was rejected", name).Plain().
 				With(story.Failure(op))
 		}
-		return rejectedLine(x, name, noEffect)
+		return j.rejectedLine(x, name, noEffect)
 	case doomed:
 		held := claim.All{noEffect, claim.InLogs{Request: id, Members: sim.Set(x.holders)}}
 		return say.That(noEffect, "%s will be discarded", name).Bad().
@@ -183,11 +183,15 @@ func (j *judge) answer(op *client.Operation) say.Sentence {
 	return say.That(ended, "%v got an error after %v.", op.Request.Client, say.Span(took))
 }
 
-func rejectedLine(x write, name string, noEffect claim.Claim) say.Line {
+func (j *judge) rejectedLine(x write, name string, noEffect claim.Claim) say.Line {
 	op := &x.Operation
 	if op.Endpoint == 0 {
-		return say.That(noEffect, "%s was never sent", name).Bad().
-			With(say.That(story.Answered(op), "%v gave up before it had a connection to a member.", op.Request.Client))
+		from, to := op.Request.Client, op.Target()
+		reason := say.That(story.Answered(op), "%v gave up before it had a connection to a member.", from)
+		if to != 0 && readings.Blocked(j.w, from, to) {
+			reason = reason.And(say.That(claim.Severed(from, to), "It is cut off from %v.", to))
+		}
+		return say.That(noEffect, "%s was never sent", name).Bad().With(reason)
 	}
 	line := say.That(noEffect, "%s was rejected", name).Bad()
 	if op.Outcome != client.Failed {
