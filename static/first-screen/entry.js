@@ -29,8 +29,8 @@ function isInUse() {
 }
 
 /**
- * Adds a history entry for the simulator. A visitor who has only come back from there gets their run as they left it,
- * which the simulator opens if the entry names none.
+ * Adds a history entry for the simulator. After Back, and without a new experiment, that entry names no run, so the
+ * simulator reopens the one that the visitor left.
  * @param {Entry} entry
  * @param {string} link to its end
  */

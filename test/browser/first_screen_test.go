@@ -130,6 +130,24 @@ func TestGoingBackAndOnAgainKeepsTheSimulatorsRun(t *testing.T) {
 	s.See("#scene .cut", "")
 }
 
+func TestAShortWindowOffersToPlayBelowALongVerdict(t *testing.T) {
+	t.Parallel()
+	s := firstVisit(t, site.URL, drive.Setting{Size: drive.Size{W: 1366, H: 650}})
+	s.experiment("split")
+	s.Click("[data-do=controls]")
+	s.awaitCluster()
+	s.enter("put image v2 --endpoint n2")
+	s.See(".findings", "never sent")
+	s.See("#transport button", "Play")
+	s.ClickText("#tools button", "Repair all")
+	s.Wait("the offer", `!!document.querySelector('.story .offer')`)
+
+	offer, room := s.rect(".story .offer"), s.rect(".story-body")
+	if offer.H < 20 || offer.Y+offer.H > room.Y+room.H+1 {
+		t.Errorf("the offer at %v cannot be seen in %v", offer, room)
+	}
+}
+
 func TestTheFirstScreenByTouch(t *testing.T) {
 	t.Parallel()
 	s := firstVisit(t, site.URL, drive.Setting{Phone: true})

@@ -181,8 +181,8 @@ func timers(c script.Timers) string {
 	return tr.T("Spread the election timers")
 }
 
-// Instruction is Action for someone who is told to give the command. It must not read as a different one, so it has the
-// whole of a short command, and marks what it leaves out of a long one.
+// Instruction is Action for a lesson's prompt, which must not read as a different command. It quotes a short command in
+// full, and ends a shortened one with an ellipsis.
 func Instruction(t wire.Transcript) string {
 	const maxCharacters = 26
 	switch {
