@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheStyleSheetHasThePalette(t *testing.T) {
-	css, err := os.ReadFile("../../static/styles/figure.css")
+	css, err := os.ReadFile("../../static/styles/figure/parts.css")
 	if err != nil {
 		t.Fatal(err)
 	}
