@@ -52,5 +52,6 @@ export function ExerciseBar(host, part, classroom) {
   }
 
   part('bars').append(bar);
+  addEventListener('hashchange', show); // From one unasked question to the next, nothing else changes for the class.
   return { show, move };
 }

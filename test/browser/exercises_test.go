@@ -98,17 +98,37 @@ func TestABrokenLinkToExercisesSaysSo(t *testing.T) {
 	s.Gone("#tool-error", "")
 }
 
-func TestExercisesBecomePolls(t *testing.T) {
-	t.Parallel()
-	teacher := openTool(t, "exercises/"+homework.Fragment(), drive.Setting{Before: catchDownloads})
+// pollHomework opens a class with the homework's questions, and returns its teacher and one student.
+func pollHomework(t *testing.T, studentHas drive.Setting) (teacher, student scope) {
+	t.Helper()
+	teacher = openTool(t, "exercises/"+homework.Fragment(), drive.Setting{Before: catchDownloads})
 	teacher.Expect("/api/classes")
 	teacher.ClickText("#hw-tools button", "Poll a class")
 	teacher.ClickText(".agenda button", "Open a class")
 	teacher.See("dialog[open] .code", "")
 	address := drive.Eval[string](teacher.Page, `document.querySelector('dialog[open] .linkbox input').value`)
 	teacher.ClickText("dialog[open] button", "Done")
-	student := teacher.joins(address, drive.Setting{})
+	return teacher, teacher.joins(address, studentHas)
+}
 
+func TestAPollWithSixOptionsFitsAPhone(t *testing.T) {
+	t.Parallel()
+	teacher, student := pollHomework(t, drive.Setting{Phone: true, Size: drive.Size{W: 390, H: 700}})
+	teacher.ClickText(".agenda button", "Next exercise")
+	teacher.See(".agenda", "Exercise 2 of 5")
+	teacher.ClickText(".agenda button", "Ask this question")
+	student.See(".class .options", "Index 5, term 4")
+
+	hidden := drive.Eval[int](student.Page,
+		`(bar => bar.scrollHeight - bar.clientHeight)(document.querySelector('.class'))`)
+	if hidden > 0 {
+		t.Errorf("the student has to scroll by %d px to send the answer", hidden)
+	}
+}
+
+func TestExercisesBecomePolls(t *testing.T) {
+	t.Parallel()
+	teacher, student := pollHomework(t, drive.Setting{})
 	teacher.ClickText(".agenda button", "Ask this question")
 	student.See(".class .situation", "All five servers are in term 3")
 	for _, server := range []string{"S1", "S2", "S3", "S4", "S3"} {

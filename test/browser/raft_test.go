@@ -93,13 +93,33 @@ func TestRaftFollowerCanLoseItsVote(t *testing.T) {
 	s.See("#scene", "is the second leader of term 1.")
 }
 
-func TestTheLeaderCrashesBeforeItSendsAWrite(t *testing.T) {
-	t.Parallel()
+// crashDuringAWrite opens the menu that "Crash leader" has while a write is under way.
+func crashDuringAWrite(t *testing.T) scope {
+	t.Helper()
 	s := open(t, "#v=1&preset=raft&members=3&clients=1&n1.log=1&n2.log=1&n3.log=1&leader=n1&t=200000&panel=raft",
 		drive.Setting{})
 	s.ClickText("#tools button", "Write")
 	s.See("#tools button[aria-haspopup]", "Crash leader")
 	s.ClickText("#tools button", "Crash leader")
+	s.See("#menu", "A write is under way")
+	return s
+}
+
+func TestTheLeaderCrashesBeforeItSendsAWrite(t *testing.T) {
+	t.Parallel()
+	s := crashDuringAWrite(t)
+	s.Wait("the run to wait for the choice", "!"+playing)
 	s.ClickText("#menu [role=menuitem]", "before it sends the entry")
 	s.See("#app", "Only n1 has it, and a later leader has moved on without it.")
+}
+
+func TestCrashingBeforeSendingIsNotOfferedAfterward(t *testing.T) {
+	t.Parallel()
+	s := crashDuringAWrite(t)
+	s.Wait("the run to wait for the choice", "!"+playing)
+
+	drive.Eval[bool](s.Page, `!document.getElementById('menu').focus()`)
+	s.Press(" ")
+	s.Gone("#tools button[aria-haspopup]", "Crash leader")
+	s.Gone("#menu", "before it sends the entry")
 }

@@ -60,6 +60,9 @@ func TestPlainRecipes(t *testing.T) {
 	p := openRecipe(t, filepath.Join(recipes, "html"))
 	p.Wait("the figure", figureSays("image at revision 3: v2"))
 
+	course := coursePage{openRecipe(t, filepath.Join(recipes, "iframe"))}
+	course.shows(".hw-prompt", "Which servers could be elected")
+
 	p = openRecipe(t, filepath.Join(recipes, "notebook"))
 	p.ClickText("button", "Read the color")
 	p.Wait("the figure's output", "answer.value === 'red'")

@@ -65,6 +65,9 @@ type Adjust struct {
 type Menu struct {
 	Title string
 	Items []Control
+	// Momentary is set for a view's control whose items only apply at this moment. The run pauses for the choice. If
+	// time moves anyway, the menu follows the control that has its title, and closes when there is none.
+	Momentary bool
 }
 
 // Control is a labeled action: a button or a menu item.

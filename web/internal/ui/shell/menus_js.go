@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -16,7 +18,7 @@ import (
 func (s *Shell) openMenu(a action.Action) bool {
 	switch a := a.(type) {
 	case action.Menu:
-		s.menu.OpenFrom(action.Popup{}, func() []h.Node { return menu.Of(a) })
+		s.openItems(a)
 	case action.Popup:
 		s.openPopup(a)
 	case action.Activate:
@@ -25,6 +27,38 @@ func (s *Shell) openMenu(a action.Action) bool {
 		return false
 	}
 	return true
+}
+
+// openItems opens a menu that brings its own items.
+func (s *Shell) openItems(m action.Menu) {
+	if !m.Momentary {
+		s.menu.OpenFrom(action.Popup{}, func() []h.Node { return menu.Of(m) })
+		return
+	}
+
+	wasPlaying := s.env.Frame.Playback.Playing
+	s.ask(wire.Action{Kind: wire.Pause})
+	s.menu.OpenFrom(action.Popup{}, func() []h.Node {
+		for _, control := range s.controls() {
+			if current, isMenu := control.Action.(action.Menu); isMenu && current.Title == m.Title {
+				return menu.Of(resuming(current, wasPlaying))
+			}
+		}
+		return nil
+	})
+}
+
+// resuming makes each item of a menu play the run again, if it was the menu that paused it.
+func resuming(m action.Menu, wasPlaying bool) action.Menu {
+	if !wasPlaying {
+		return m
+	}
+	m.Items = slices.Clone(m.Items)
+	for i, item := range m.Items {
+		// Playing comes first, because it would stop a script that is under way.
+		m.Items[i].Action = action.All{action.Send{Kind: wire.Play}, item.Action}
+	}
+	return m
 }
 
 // activate handles a click on a machine.

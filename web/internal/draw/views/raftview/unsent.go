@@ -66,7 +66,7 @@ func (m *Model) crashControl(f *wire.Frame) action.Control {
 	if m.Unsent == OnItsWay {
 		lines = append(lines, untilAppended(leader))
 	}
-	crash.Action = action.Menu{Title: tr.T("A write is under way"), Items: []action.Control{
+	crash.Action = action.Menu{Title: tr.T("A write is under way"), Momentary: true, Items: []action.Control{
 		{Label: tr.T("Crash the leader before it sends the entry"), Action: crashUnsent(leader, lines...)},
 		{Label: tr.T("Crash it right now"), Action: crash.Action},
 	}}

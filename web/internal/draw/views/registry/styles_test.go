@@ -21,7 +21,7 @@ func TestShapesShareNoClassWithOtherComponents(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, m := range selector.FindAllStringSubmatch(string(css), -1) {
-			if name := filepath.Base(sheet); name != "stage.css" {
+			if name := filepath.Base(sheet); name != "stage.css" { // It styles the shapes themselves.
 				owners[m[1]] = name
 			}
 		}
