@@ -66,7 +66,7 @@ function moveFocus(verb, before) {
     find('hw-back').focus();
   } else if (before?.screen === 'run' && state?.screen === '') {
     document.getElementById('hw-watch')?.focus();
-  } else if (['go', 'new', 'choose', 'show'].includes(verb)) {
+  } else if (['go', 'retry', 'new', 'choose', 'show'].includes(verb)) {
     document.getElementById('hw-heading')?.focus({ preventScroll: true });
     scrollTo(0, 0);
     find('hw-content').scrollTo(0, 0);

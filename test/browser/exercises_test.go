@@ -54,6 +54,10 @@ func TestHomeworkIsSolvedOnAPhone(t *testing.T) {
 	}
 	s.ClickText(".hw-actions button", "See the summary")
 	s.See(".hw-summary", "You got 4 of 5 right")
+	s.ClickText(".hw-summary button", "Retry the ones you missed")
+	s.answers(questions[0].Key().List()...)
+	s.ClickText(".hw-actions button", "See the summary")
+	s.See(".hw-summary", "You got 5 of 5 right")
 	s.ClickText(".hw-summary button", "Practice with a new set")
 	s.See("#hw-place", "Elections · 1 of 5")
 	s.Gone("#hw-place", "4821")

@@ -52,8 +52,8 @@ func (q safety) reason(option int) string {
 				"%s have entries from a later term, but a majority has later ones still.", names(rivals))))
 	}
 
-	threat := tr.T("%s lacks it, can win with the votes of %s, and would then overwrite it.", name(threats[0]),
-		names(q.election().Votes(threats[0])))
+	threat := tr.T("%s lacks it, can win with its own vote and those of %s, and would then overwrite it.",
+		name(threats[0]), names(supporters(q.election(), threats[0])))
 	if holders < majority {
 		return sentences(tr.T("%s is not safe.", q.label(option)), threat)
 	}

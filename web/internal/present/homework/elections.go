@@ -40,6 +40,11 @@ func refusals(e *exercise.Election, candidate int) string {
 			"%s refuse, because their logs are longer and end in the same term.", names(longer))))
 }
 
+// supporters returns the other servers that vote for a candidate.
+func supporters(e *exercise.Election, candidate int) []int {
+	return slices.DeleteFunc(e.Votes(candidate), func(voter int) bool { return voter == candidate })
+}
+
 // outcome says whether a candidate wins, and why.
 func outcome(e *exercise.Election, candidate int) string {
 	votes := e.Votes(candidate)
@@ -51,7 +56,7 @@ func outcome(e *exercise.Election, candidate int) string {
 			when(len(e.Down) > 0 && len(votes) == majority-1, tr.T("A server that is down does not make the majority smaller.")))
 	}
 
-	others := slices.DeleteFunc(votes, func(voter int) bool { return voter == candidate })
+	others := supporters(e, candidate)
 	longer := slices.DeleteFunc(slices.Clone(others), func(voter int) bool {
 		return len(e.Logs[voter]) <= len(e.Logs[candidate])
 	})
@@ -69,6 +74,9 @@ func campaign(e *exercise.Election, candidate int, caption string) step {
 
 	s := step{label: tr.T("%s times out", name(candidate)), caption: caption}
 	s.lines = []string{"timeout " + member(candidate), voting}
+	if e.CanWin(candidate) { // A moment later, rejections of its AppendEntries would look like refused votes.
+		s.lines[1] = "run until leader"
+	}
 	for _, voter := range e.Up() {
 		operator := "!="
 		if slices.Contains(e.Votes(candidate), voter) {

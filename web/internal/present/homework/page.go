@@ -130,11 +130,12 @@ func (s *Session) reasonNodes(p problem) []h.Node {
 }
 
 func (s *Session) actions() h.Node {
-	onward, label := command("go", s.at+1), tr.T("Next question")
+	next := s.after(s.at)
+	onward, label := command("go", next), tr.T("Next question")
 	switch {
 	case !s.isChecked():
 		onward, label = "check", tr.T("Check answer")
-	case s.at+1 == len(s.problems):
+	case next == len(s.problems):
 		label = tr.T("See the summary")
 	}
 	isWaiting := !s.isChecked() && s.picked == 0
@@ -142,7 +143,7 @@ func (s *Session) actions() h.Node {
 		remote.Button(onward, h.Key("onward"), h.Class("primary"), h.State("aria-disabled", isWaiting), label),
 		h.If(s.at > 0, remote.Button(command("go", s.at-1), h.Key("previous"), h.Class("quiet hw-previous"),
 			tr.T("Previous"))),
-		h.If(!s.isChecked(), remote.Button(command("go", s.at+1), h.Key("skip"), h.Class("quiet"), tr.T("Skip it"))))
+		h.If(!s.isChecked(), remote.Button(command("go", next), h.Key("skip"), h.Class("quiet"), tr.T("Skip it"))))
 }
 
 func (s *Session) summary() h.Node {
@@ -164,5 +165,8 @@ func (s *Session) summary() h.Node {
 	return h.El("div", h.Key("summary"), h.Class("hw-summary"),
 		heading(tr.T("You got %d of %d right", right, len(s.problems))),
 		h.El("p", tr.T("Nothing is graded, and your answers are not sent anywhere. Select a question to see it again.")),
-		remote.Button("new", h.Class("primary"), tr.T("Practice with a new set")), list)
+		h.El("div", h.Class("hw-again"),
+			remote.Button("new", h.Class("primary"), tr.T("Practice with a new set")),
+			h.If(right < len(s.problems), remote.Button("retry", tr.T("Retry the ones you missed")))),
+		list)
 }

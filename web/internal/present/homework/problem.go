@@ -98,9 +98,10 @@ func correctLabels(p problem) (labels []string) {
 // trickiest returns the option that a student is most likely to get wrong, or else the first correct one.
 func trickiest(p problem) int { return firstOf(p.Key()&^p.Tempting(), p.Tempting()&^p.Key(), p.Key()) }
 
-// firstMistake returns the option that best explains an answer: one that it has wrong, or else the trickiest.
+// firstMistake returns the option that best explains an answer: one that it has wrong, or else one that it has chosen.
+// After "Correct", the reason for an option that the student left out would read like a correction.
 func firstMistake(p problem, answer exercise.Choice) int {
-	return firstOf(answer&^p.Key(), p.Key()&^answer, exercise.Choose(trickiest(p)))
+	return firstOf(answer&^p.Key(), p.Key()&^answer, p.Key()&^p.Tempting(), p.Key())
 }
 
 // firstOf returns the first option of the first set that has any.

@@ -59,7 +59,7 @@ func (q query) label(option int) string {
 	case len(r.Results) == 0:
 		return tr.T("No such key")
 	case !q.Watch:
-		return r.Results[0].Value
+		return tr.T("The value %s", r.Results[0].Value) // A bare number would look like a revision.
 	}
 
 	var events []string
@@ -96,10 +96,11 @@ func (q query) picture(explained int) h.Node {
 }
 
 func (q query) reason(option int) string {
-	idle := false
+	var idle []string
 	for i := range q.Commands {
-		_, changed := q.Revision(i)
-		idle = idle || !changed
+		if _, changed := q.Revision(i); !changed {
+			idle = append(idle, strconv.Itoa(i+1))
+		}
 	}
 	if q.Response().Compacted {
 		return tr.T("It fails, because revision %d is before the compaction at %d. etcd reports an error rather than "+
@@ -107,7 +108,8 @@ func (q query) reason(option int) string {
 	}
 	expectsError := q.Responses[option].Compacted && q.At > q.Compacted
 	return sentences(q.answer(), when(expectsError, tr.T("Only the revisions before %d are compacted.", q.Compacted)),
-		when(idle, tr.T("Deleting a key that does not exist makes no revision.")))
+		when(len(idle) > 0, tr.N(len(idle), "Command %s makes no revision, because it has nothing to delete.",
+			"Commands %s make no revision, because they have nothing to delete.", tr.List(idle))))
 }
 
 // answer explains a response that is not an error.

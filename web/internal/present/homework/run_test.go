@@ -8,7 +8,13 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/exercise"
 	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/figure"
+	"github.com/etcdscope/etcdscope/web/scene"
 )
+
+func drawn(f *figure.Figure) string {
+	p := f.Picture(figure.Wide)
+	return scene.SVG(p.Shapes, p.Size, "")
+}
 
 // The runs' expect lines repeat the key, so this is a third route to it: the whole simulator, with disks and latency.
 func TestEveryRunShowsWhatItsReasonSays(t *testing.T) {
@@ -71,5 +77,42 @@ func TestNoTwoPollsOfASetAreAlike(t *testing.T) {
 	}
 	if len(asked) != 3 { // A class would take the second for one that it has been asked already.
 		t.Errorf("the questions are %v", asked)
+	}
+}
+
+// Afterward, a follower may reject the winner's AppendEntries, and that looks like a refused vote.
+func TestAWinnersRunEndsOnTheVotes(t *testing.T) {
+	for _, q := range (exercise.Set{Seed: 452, Subjects: []exercise.Subject{exercise.Elections}, Count: 20}).Questions() {
+		w, is := q.(*exercise.Winners)
+		if !is {
+			continue
+		}
+		option := w.Key().List()[0]
+		f, err := figure.New(figure.Spec{Script: runScript(problemOf(q), option)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := f.Press(0); err != nil {
+			t.Fatal(err)
+		}
+
+		winner := w.Up()[option]
+		tags := strings.Count(drawn(f), ">voted "+name(winner)+"<")
+		if want := len(supporters(&w.Election, winner)); tags != want {
+			t.Errorf("with the logs %v, %d servers show their vote for %s, want %d", w.Logs, tags, name(winner), want)
+		}
+	}
+}
+
+func TestAPollsPictureShowsNoOldVotesAndNothingAsCommitted(t *testing.T) {
+	f, err := figure.New(figure.Spec{Script: open(t, link).Polls()[0]})
+	if err != nil {
+		t.Fatal(err)
+	}
+	picture := drawn(f)
+	for text, want := range map[string]bool{"commit": true, "uncommitted": true, "vote": false, "committed": false} {
+		if strings.Contains(picture, ">"+text+"<") != want {
+			t.Errorf("whether the picture says %q is not %v", text, want)
+		}
 	}
 }

@@ -33,6 +33,7 @@ type Session struct {
 	at        int
 	picked    exercise.Choice // for a question that has not been checked yet
 	explained int             // the option, for one that has
+	retrying  bool            // the questions that are already right are passed over
 }
 
 // Open returns the session in a fragment. Without a fragment, it starts the usual set with a seed.
@@ -126,7 +127,32 @@ func (s *Session) Do(verb, argument string) {
 		s.goTo(number)
 	case "show":
 		s.show(Screen(argument))
+	case "retry":
+		s.retry()
 	}
+}
+
+// retry forgets the wrong answers, and goes to the first question that is left.
+func (s *Session) retry() {
+	if !s.isOver() {
+		return
+	}
+	for i := range s.answers {
+		if !s.isRight(i) {
+			s.answers[i] = 0
+		}
+	}
+	s.retrying = true
+	s.goTo(s.after(-1))
+}
+
+// after returns the question that follows one, or the summary's place.
+func (s *Session) after(question int) int {
+	next := question + 1
+	for s.retrying && next < len(s.problems) && s.isRight(next) {
+		next++
+	}
+	return next
 }
 
 func (s *Session) goTo(question int) {

@@ -109,3 +109,35 @@ func TestWording(t *testing.T) {
 		}
 	}
 }
+
+func TestRetryingAsksOnlyWhatWasWrongOrSkipped(t *testing.T) {
+	s := open(t, link)
+	answer(s, exercise.Choose(s.problems[0].Key().List()[0]))
+	do(s, "go 1")
+	answer(s, s.problems[1].Key())
+
+	do(s, "go 3", "retry")
+	if s.at != 0 || s.isChecked() || !s.isRight(1) {
+		t.Fatalf("a retry starts at %s", s.Fragment())
+	}
+	if page := answer(s, s.problems[0].Key()); !strings.Contains(page, `"go 2"`) || strings.Contains(page, `"go 1"`) {
+		t.Errorf("the next question is not the skipped one: %s", page)
+	}
+
+	do(s, "go 2")
+	answer(s, s.problems[2].Key())
+	if summary := do(s, "go 3"); !strings.Contains(summary, "3 of 3") || strings.Contains(summary, "Retry") {
+		t.Errorf("the summary is %s", summary)
+	}
+}
+
+func TestACorrectAnswerIsExplainedByAnOptionThatItChose(t *testing.T) {
+	s := open(t, "#v=1&set=452&subjects=elections,commitment&count=12")
+	for i, p := range s.problems {
+		do(s, command("go", i))
+		answer(s, p.Key())
+		if !p.Key().Has(s.explained) {
+			t.Errorf("question %d: %s", i+1, s.Announcement())
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
@@ -60,11 +61,26 @@ func (f logsForm) hint() string {
 			implied = append(implied, name+"="+strconv.Itoa(int(f.state[i].HardState.Term)))
 		}
 	}
+	if len(implied) == f.logs.members && f.logs.typed["leader"] == "" && f.startsInALaterTerm() {
+		term := f.state[0].HardState.Term
+		return tr.T("The members start in term %d, because Raft cannot reach this state in term %d.", term, term-1)
+	}
 	if len(implied) == 0 || len(implied) == f.logs.members {
 		return tr.T("Type each entry's term, as in 1, 1, 2, 3, or paste one line per member. The rest is optional.")
 	}
 	return tr.T("An empty Term follows the other members: %s. Type a member's term to keep it lower.",
 		strings.Join(implied, ", "))
+}
+
+// startsInALaterTerm reports whether there are entries, and all of them are from before the first member's term.
+func (f logsForm) startsInALaterTerm() bool {
+	var newest raft.Term
+	for _, member := range f.state {
+		for _, entry := range member.Entries {
+			newest = max(newest, entry.Term)
+		}
+	}
+	return newest > 0 && f.state[0].HardState.Term > newest
 }
 
 func (f logsForm) leaderNote() string {

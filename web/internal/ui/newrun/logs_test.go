@@ -118,3 +118,13 @@ func TestNumberedEntries(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFormSaysWhyItStartsInALaterTerm(t *testing.T) {
+	for pasted, isLater := range map[string]bool{"1 1 2 2\n1 1 2\n1 1 3\n1 1 2 2\n1 1 2 2": true, "1 2\n1 2\n1": false} {
+		l := NewLogs()
+		l.Paste("n1.log", pasted)
+		if form := h.HTML(l.Form()); strings.Contains(form, "start in term 4, because") != isLater {
+			t.Errorf("for %q, the form is %s", pasted, form)
+		}
+	}
+}

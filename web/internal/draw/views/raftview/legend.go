@@ -67,9 +67,13 @@ func (m *Model) logKeys(c *picture.Canvas) []key {
 	}
 
 	// The fill is the term's. Only the outline says whether an entry is committed, which a pair of samples shows best.
+	// Where only one fits, it is a kind that is in sight, or else it would seem to say that its color means committed.
 	seen := &m.drawn
-	keys = append(keys, key{tr.T("committed"), cell(Command, cmp.Or(seen.committed, seen.uncommitted, 1), true)})
-	if c.Size.W >= roomyLegend {
+	isRoomy, noneCommitted := c.Size.W >= roomyLegend, seen.committed == 0 && seen.uncommitted > 0
+	if isRoomy || !noneCommitted {
+		keys = append(keys, key{tr.T("committed"), cell(Command, cmp.Or(seen.committed, seen.uncommitted, 1), true)})
+	}
+	if isRoomy || noneCommitted {
 		keys = append(keys, key{tr.T("uncommitted"), cell(Command, cmp.Or(seen.uncommitted, seen.committed, 1), false)})
 	}
 	if seen.kinds[Empty] > 0 {

@@ -26,11 +26,11 @@ type grid struct {
 	left           float64 // of the first column
 	column, row    float64 // the distances between cells
 	height         float64 // of a cell
-	commitX, voteX float64 // the centers of the columns on the right; 0 if there is no room for them
+	commitX, voteX float64 // the centers of the columns on the right; 0 if one is left out
 	label          picture.Style
 }
 
-func (m *Model) newGrid(box scene.Rect, nameRoom float64) grid {
+func (m *Model) newGrid(box scene.Rect, nameRoom float64, showsTerms bool) grid {
 	const leastColumns, columnStep, leastWithState, roomy = 9, 4, 440, 560
 	rows := float64(len(m.Rows))
 	g := grid{box: box, left: box.X + 44 + nameRoom, row: min((box.H-logHeader)/rows, mostRow),
@@ -42,11 +42,15 @@ func (m *Model) newGrid(box scene.Rect, nameRoom float64) grid {
 	}
 
 	right := box.X + box.W
-	if box.W >= leastWithState {
+	if box.W >= leastWithState && showsTerms { // Without its term, a vote would seem to be for the coming election.
 		vote := g.label.Width(tr.T("vote")) + 8
+		g.voteX = right - vote/2
+		right -= vote
+	}
+	if box.W >= leastWithState {
 		commit := max(g.label.Width("commit"), g.label.Width(decimal(m.End))) + 8
-		g.voteX, g.commitX = right-vote/2, right-vote-commit/2
-		right -= vote + commit
+		g.commitX = right - commit/2
+		right -= commit
 	}
 
 	// Columns are added several at a time, so that the cells rarely change their size. Outside the Raft preset, logs
@@ -107,9 +111,10 @@ func (d *drawnLogs) note(cell Cell, committed bool) {
 	}
 }
 
-func (m *Model) drawLogsOnce(c *picture.Canvas, box scene.Rect) {
+func (m *Model) drawLogsOnce(c *picture.Canvas, l *layout) {
+	box := l.log
 	if m.drawn.box != box {
-		m.drawn = drawnLogs{box: box, grid: m.newGrid(box, c.NameRoom())}
+		m.drawn = drawnLogs{box: box, grid: m.newGrid(box, c.NameRoom(), l.ring.H > 0 || l.fields.H > 0)}
 		var scratch picture.Canvas
 		m.drawLogs(&scratch, &m.drawn.grid)
 		m.drawn.shapes = scratch.Shapes
@@ -178,8 +183,10 @@ func (m *Model) drawHeader(c *picture.Canvas, g *grid, compared []raftcard.Compa
 	y := g.box.Y + 9
 	c.Begin("log")
 	c.Write(g.box.X+20, y, "index", g.label)
-	if g.voteX > 0 {
+	if g.commitX > 0 {
 		c.Write(g.commitX, y, "commit", g.label)
+	}
+	if g.voteX > 0 {
 		c.Write(g.voteX, y, tr.T("vote"), g.label)
 	}
 	for index := g.first; index <= g.last(); index++ {
@@ -205,9 +212,11 @@ func (m *Model) drawSlots(c *picture.Canvas, g *grid) {
 func (m *Model) drawRow(c *picture.Canvas, g *grid, i int) {
 	row, start := &m.Rows[i], g.cell(i, g.first)
 	y := middle(start).Y
-	if g.voteX > 0 {
+	if g.commitX > 0 {
 		c.Begin("state " + row.Name)
 		c.Write(g.commitX, y, decimal(row.Commit), g.label.In(picture.Ink).Heavy())
+	}
+	if g.voteX > 0 {
 		c.Write(g.voteX, y, cmp.Or(row.Vote, "–"), g.label.In(picture.Ink))
 	}
 

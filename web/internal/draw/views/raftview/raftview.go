@@ -41,7 +41,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		m.drawMessages(c)
 	}
 	if l.log.H > 0 {
-		m.drawLogsOnce(c, l.log)
+		m.drawLogsOnce(c, &l)
 	}
 	m.drawLegend(c, &l)
 	m.drawCards(c, &l)
