@@ -56,6 +56,9 @@ func TestARunOnAppendEntriesShowsItsRequestOnlyAfterTheQuestion(t *testing.T) {
 		if a.Situation == exercise.Delayed { // It changes nothing, so its cards are shown only while it is in flight.
 			continue
 		}
+		if !strings.Contains(drawn(f), ">prevLogIndex<") {
+			t.Errorf("situation %d: the request's card is not drawn", a.Situation)
+		}
 		shown := f.Picture(figure.Wide).Title
 		for _, want := range []string{
 			fmt.Sprintf("AppendEntries from %s to %s.", name(a.Leader), name(a.Follower)),
