@@ -121,7 +121,7 @@ func TestAPollWithSixOptionsFitsAPhone(t *testing.T) {
 	teacher.ClickText(".agenda button", "Next exercise")
 	teacher.See(".agenda", "Exercise 2 of 5")
 	teacher.ClickText(".agenda button", "Ask this question")
-	student.See(".class .options", "Index 5, term 4")
+	student.See(".class .options", "Index 5 (term 4)")
 
 	hidden := drive.Eval[int](student.Page,
 		`(bar => bar.scrollHeight - bar.clientHeight)(document.querySelector('.class'))`)

@@ -19,7 +19,7 @@ func (q safety) situation() string { return leaderless(q.election()) }
 func (q safety) prompt() string { return tr.T("Which entries are safe from every future leader?") }
 
 func (q safety) label(option int) string {
-	return tr.T("Index %d, term %d", q.Entries[option].Index, q.Entries[option].Term)
+	return tr.T("Index %d (term %d)", q.Entries[option].Index, q.Entries[option].Term)
 }
 
 func (q safety) picture(explained int) h.Node {

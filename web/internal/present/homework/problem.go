@@ -9,6 +9,7 @@ package homework
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/internal/headless/exercise"
@@ -95,13 +96,18 @@ func correctLabels(p problem) (labels []string) {
 	return labels
 }
 
-// trickiest returns the option that a student is most likely to get wrong, or else the first correct one.
-func trickiest(p problem) int { return firstOf(p.Key()&^p.Tempting(), p.Tempting()&^p.Key(), p.Key()) }
+// trickiest returns the option that a student is most likely to get wrong.
+func trickiest(p problem) int {
+	return firstOf(p.Key()&^p.Tempting(), p.Tempting()&^p.Key(), lastCorrect(p))
+}
+
+// lastCorrect is the option to explain if there is no trap. The first safe entry is on every server, and shows nothing.
+func lastCorrect(p problem) exercise.Choice { return exercise.Choose(slices.Max(p.Key().List())) }
 
 // firstMistake returns the option that best explains an answer: one that it has wrong, or else one that it has chosen.
 // After "Correct", the reason for an option that the student left out would read like a correction.
 func firstMistake(p problem, answer exercise.Choice) int {
-	return firstOf(answer&^p.Key(), p.Key()&^answer, p.Key()&^p.Tempting(), p.Key())
+	return firstOf(answer&^p.Key(), p.Key()&^answer, p.Key()&^p.Tempting(), lastCorrect(p))
 }
 
 // firstOf returns the first option of the first set that has any.
