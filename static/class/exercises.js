@@ -52,6 +52,7 @@ export function ExerciseBar(host, part, classroom) {
   }
 
   part('bars').append(bar);
-  addEventListener('hashchange', show); // From one unasked question to the next, nothing else changes for the class.
+  // From one unasked question to the next, nothing else changes for the class.
+  addEventListener('hashchange', show, { signal: host.signal });
   return { show, move };
 }

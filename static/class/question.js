@@ -15,6 +15,7 @@ import { maxQuestionBytes } from './constants.js';
  * @property {string} home
  * @property {string} language
  * @property {boolean} storage
+ * @property {AbortSignal} signal aborts when the page is removed
  * @property {(template: string, ...args: unknown[]) => string} translate
  * @property {(names: string[]) => Promise<string[]>} read
  * @property {(intent: string) => void} perform

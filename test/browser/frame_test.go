@@ -69,7 +69,7 @@ func TestAFrameHoldsExercises(t *testing.T) {
 
 		if i == 0 {
 			p.press("#hw-watch", "")
-			p.shows(".ef-caption", "and needs 3")
+			p.shows(".ef-caption", "S4 can win")
 			p.shows(".ef-stage, .ef-end button", "")
 			p.press("#hw-back", "")
 			p.shows("#hw-place", "1 of 5")
