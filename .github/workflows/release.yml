@@ -1,6 +1,6 @@
 # Turns a version tag into a draft release with everything that make release builds. Publishing the draft publishes its
 # npm package. npm needs no token, but the package must list release.yml as its trusted publisher, with "npm publish"
-# as an allowed action.
+# as an allowed action. npm only offers that for a package that exists, so publish the first version by hand.
 name: release
 on:
   push:

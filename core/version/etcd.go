@@ -4,6 +4,15 @@ import "strings"
 
 // Etcd is a minor version of etcd that the simulator models. The zero value is 3.6, which is what a run without the
 // version setting gets.
+//
+// To add a version:
+//
+//  1. Add a row to the table in this file, with a trait for each difference.
+//  2. Add the source positions of its log lines to internal/etcdlog/callers.go.
+//  3. Copy etcd37.mod in test/oracle and test/released, and add an adapter in test/oracle/release. Add the version to
+//     ETCD in the Makefile, then run `make judges lockstep oracle ctl-lines` until nothing differs.
+//  4. Add it to modules in test/oracle/runbook/main_test.go, and record its faults with `make faults RECORD=12`.
+//  5. Teach Diagnose its messages, as internal/ops/diagnose/messages/messages.go explains.
 type Etcd uint8
 
 // The versions of etcd, oldest first.

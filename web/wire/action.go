@@ -24,6 +24,14 @@ type Action struct {
 }
 
 // ActionKind says what the user did.
+//
+// A button that only gives a command needs no new kind. It is an action.Control in a view, or a name in
+// figurescript.BuiltIn with a case in web/figure/controls.go.
+//
+// For any other control, add a kind at the end of the list, and a name in KindNames. Carry it out in Act in
+// web/internal/playback/player/player.go. Then draw it in each wrapper that should offer it: web/figure/html.go and
+// static/figure/input.js for figures, and web/internal/ui/lessons/page.go for lessons and walkthroughs. Scrub is an
+// example.
 type ActionKind uint8
 
 // The kinds, with the fields of Action that they use. New ones go at the end.

@@ -1,4 +1,7 @@
 // Package locale lists the site's languages. The page, the generators and the scripts all take them from here.
+//
+// A new language needs a row here, a PO file in static/ with Language and Plural-Forms headers, and a directory in
+// lessons/. To translate the guide too, add the language to internal/publish/guide/words.go and a directory to guide/.
 package locale
 
 // Language is one of the site's languages.

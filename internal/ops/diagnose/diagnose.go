@@ -5,6 +5,16 @@
 // explained from [Causes]. Most rules match a log message. The others look at the whole input: the sequence of events
 // in timeline.go, or the tables and metrics. Warnings that match no rule are explained by package messages.
 //
+// To add a cause:
+//
+//  1. Add a row to causes.go, and a row to one of the rules_*.go for each piece of evidence, with its source.
+//  2. If it is the underlying cause of another one, list it in roots in rank.go.
+//  3. Add a script that reproduces it to scenarios.go, or the reason why it has none.
+//  4. Say how it is drawn in web/internal/ui/diagnose/sketch/sketch.go.
+//
+// A special case that needs only its own wording or fix, such as an expired certificate, is a row in forms.go. A new
+// API error is a rule, or a row in messages/api.go.
+//
 // Reading order: diagnose.go, rules.go and its tables, causes.go, match.go, routine.go, rank.go, forms.go, advice.go,
 // members.go, timeline.go, then the files that implement rules (context.go, peers.go, process.go, latency.go,
 // status.go), those with one topic's rules and forms (limits.go, joins.go, cross.go, divergence.go, flags.go,

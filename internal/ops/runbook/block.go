@@ -2,6 +2,19 @@
 // them from here, and test/oracle/runbook runs the same text against real etcd and in the simulator.
 //
 // A Block is something to paste into bash. A Recipe is a sequence of blocks with instructions.
+//
+// To add a command:
+//
+//  1. Add a block to the blocks directory. One that takes several steps stops at the first failure, starts with a
+//     backup if it destroys anything, and ends with a check. It must be safe to paste again.
+//  2. Name it in a recipe, in a cause's checks or in a page of the guide (see "Code" in guide/README.md). A block that
+//     reverses a recipe belongs in its Undo, never among its steps.
+//  3. In test/oracle/runbook, put a cluster into the state that the block is for, run it and check the outcome. If it
+//     cannot run there, begin it with "follows PROGRAM URL", and readers are told that it is untested. A new recipe
+//     also needs an entry in scenarios in test/oracle/runbook/repeat_test.go, and recorded output (see
+//     guide/README.md).
+//  4. Run `make runbook ALL=1 ONLY=TestName`. It needs Linux with user namespaces, and names any program that is
+//     missing. The first run compiles the Kubernetes API server, and prints nothing for many minutes.
 package runbook
 
 import (

@@ -1,5 +1,14 @@
 // Package pages generates the site's pages. It builds each file on demand, so that the development server can answer
 // with one and a release can have them all.
+//
+// To add a page:
+//
+//  1. Give it a folder in static/ with its template and scripts, and list its script and style sheet in
+//     internal/publish/frontend/entries.go.
+//  2. Add it to this package, as tools.go does, which also gives it a preview image and a place in the search and the
+//     sitemap. The header's links are in internal/publish/layout/navigation.go.
+//  3. Get every URL from static/site/files.js, so that the page works under a sub-path and in the single file.
+//  4. Add it to test/browser/walk_test.go and .ci/lighthouse.js.
 package pages
 
 import (

@@ -1,6 +1,11 @@
 // Package messages says what each warning, error and panic of etcd, Raft and bbolt means.
 //
 // messages.txt lists the messages of each meaning. The test in test/oracle/messages compares it with their source.
+//
+// To add the messages of a new release, run `go test ./messages -args -source DIR,DIR` in test/oracle, with the
+// absolute paths of the release's server, pkg and client/pkg directories, its Raft and its bbolt. The test lists the
+// messages that are missing. Add each to a group in messages.txt, and any new meaning to meanings.go. Keep the messages
+// of older releases. `make judges` runs the same test on the versions that test/oracle pins.
 package messages
 
 import (
