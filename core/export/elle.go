@@ -19,7 +19,8 @@ import (
 // Elle writes the clients' requests and results as a Jepsen history in EDN, one map per line, for the rw-register model
 // of https://github.com/jepsen-io/elle. That model needs every write to a key to be unique and takes nil as the initial
 // state, so deletes write :deleted-N and a repeated value is written as ["value" N]. Serializable reads and reads at a
-// revision promise nothing about the present and are left out.
+// revision promise nothing about the present and are left out. So are range reads, and any read whose write cannot be
+// identified.
 func Elle(out io.Writer, r *Run) error {
 	h := history{pending: map[uint64]*transaction{}}
 	w, err := r.whole().replay(func(rec *journal.Record) bool {
