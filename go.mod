@@ -22,6 +22,7 @@ require (
 	github.com/yuin/goldmark/v2 v2.2.1
 	go.etcd.io/bbolt v1.4.3
 	go.etcd.io/etcd/api/v3 v3.6.16
+	go.etcd.io/etcd/server/v3 v3.6.16
 	go.yaml.in/yaml/v2 v2.4.5
 	golang.org/x/image v0.49.0
 	golang.org/x/sync v0.25.0

@@ -47,6 +47,14 @@ func DecodeRequest(method string, data []byte) (Received, error) {
 	return r, nil
 }
 
+// EncodeRequest returns the gRPC method and the protobuf message of a call on keys, or of a LeaseGrant.
+func EncodeRequest(call Call) (method string, data []byte) {
+	row := RowOf(call)
+	var c coder
+	row.form.message(call).fields(&c)
+	return row.RPC, c.out
+}
+
 const rangeStreamRPC = "RangeStream"
 
 func rowOfRPC(name string) *Row {

@@ -64,6 +64,7 @@ type conn struct {
 	until       sim.Time // while Connecting: when the attempt is given up; in TransientFailure: when the next begins
 	lost        bool     // it could not be made, or it broke, since it was last ready
 	leaving     bool     // its endpoint is not on the list any more
+	draining    bool     // its member is shutting down
 	commonName  string   // of the client's certificate, if the member takes that for a user name
 
 	read    sim.Time // when something last came over it
@@ -151,6 +152,7 @@ func (b *balancer) hash() uint64 {
 			h = rng.Mix(h, uint64(n.to.Host)<<56^uint64(n.state)<<48^uint64(n.failures)<<32^n.id)
 			h = rng.Mix(h, uint64(n.incarnation)<<32^uint64(n.until)^uint64(n.wait)<<16)
 			h = rng.Mix(h, uint64(n.read)^uint64(n.looks)<<8^uint64(n.left)<<16^rng.Name(n.to.Name))
+			h = rng.Optional(h, 0, rng.Bit(n.draining))
 		}
 	}
 	return h
@@ -234,7 +236,7 @@ func (h *channel) ready() (n int) {
 }
 
 // takes reports whether calls and streams may begin on a connection.
-func (k *conn) takes() bool { return k.state == Ready && !k.leaving }
+func (k *conn) takes() bool { return k.state == Ready && !k.leaving && !k.draining }
 
 // size returns how many endpoints the channel has.
 func (h *channel) size() (n int) {

@@ -54,7 +54,7 @@ func (b *balancer) channel(now sim.Time, a *Ask, out *Output) *channel {
 func (b *balancer) dial(now sim.Time, k *conn, out *Output) {
 	b.attempts++
 	k.id, k.incarnation, k.state, k.wait = b.attempts, 0, Connecting, b.backoff(k.failures)
-	k.until = now + max(connectTimeout, k.wait)
+	k.until, k.draining = now+max(connectTimeout, k.wait), false
 	out.signal(k, sim.Syn, b.Host)
 }
 
@@ -73,6 +73,8 @@ func (b *balancer) backoff(failures int) sim.Time {
 func (c *Client) OnSignal(now sim.Time, from sim.Host, s *sim.Signal, out *Output) {
 	if s.Kind == sim.Closed {
 		c.onClosed(now, from, s.Incarnation, out)
+	} else if s.Kind == sim.GoAway {
+		c.onGoAway(from, s.Incarnation)
 	} else if h, k := c.conn(s.Conn); k != nil {
 		switch {
 		case s.Kind == sim.SynAck && k.state == Connecting:
@@ -147,7 +149,7 @@ func (c *Client) onClosed(now sim.Time, from sim.Host, incarnation uint32, out *
 	for _, id := range list {
 		c.breakConn(now, id, api.ErrConnection, out)
 	}
-	c.closeLink(now, Link{from, incarnation}, out)
+	c.closeLink(now, Link{Member: from, Incarnation: incarnation}, out)
 }
 
 // OnBroken takes the news that a connection is of no use any more.

@@ -22,8 +22,9 @@
 // Output.
 //
 // Reading order: operation.go, output.go, client.go, balancer.go, channel.go, options.go, keepalive.go, auto_sync.go,
-// cleanup.go, watch.go, fragment.go, served.go, task.go, commands.go, survey.go, session.go, mutex.go, election.go,
-// register.go, perf.go, login.go, accounts.go, access.go, external.go, external_stream.go, words.go.
+// connections.go, cleanup.go, watch.go, fragment.go, served.go, task.go, commands.go, survey.go, session.go,
+// mutex.go, election.go, register.go, perf.go, login.go, accounts.go, access.go, external.go, external_stream.go,
+// gateway.go, words.go.
 package client
 
 import (
@@ -95,6 +96,7 @@ func (c *Client) Fold(h uint64) uint64 {
 	for i := range c.Tasks() {
 		t := &c.Tasks()[i]
 		state = rng.Fold(state, t.ID, uint64(t.Kind), uint64(t.Lease), uint64(t.Rev), rng.Bit(t.Held), t.Phase())
+		state = rng.Optional(state, 0, t.service.Phase())
 	}
 	return rng.Mix(h, state)
 }

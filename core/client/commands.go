@@ -31,6 +31,8 @@ func (c *Client) Begin(now sim.Time, id uint64, command Command, out *Output) {
 		perfCheck{d}.begin()
 	case Register:
 		service{d}.start()
+	case Gateway:
+		gateway{d}.begin()
 	default:
 		d.ask(Ask{Purpose: Purpose{Part: grant}, Call: api.LeaseGrant{TTL: command.TTL}, NoDeadline: true})
 	}
@@ -79,6 +81,9 @@ func (c *Client) killCall(id uint64) {
 func (d *step) die() {
 	d.report(Report{Killed: true, Done: true})
 	d.cancel()
+	if d.Kind == Gateway {
+		gateway{d}.abandon()
+	}
 }
 
 // interrupt cancels what waits. The recipes catch the signal once their session stands, and give back their key; all
@@ -156,6 +161,8 @@ func (c *Client) onTaskCall(now sim.Time, op *Operation, out *Output) {
 		return
 	}
 	switch op.Purpose.Part {
+	case forGateway:
+		gateway{d}.onOutcome(op)
 	case account:
 		accounts{d}.onOutcome(op)
 	case getMembers, askOne, getAlarms, clearAlarm, findLeader, move:
@@ -180,6 +187,10 @@ func (c *Client) onTaskWatch(now sim.Time, w *Watch, m *etcd.ServerMessage, out 
 		return
 	}
 	d := &step{t, c, now, out}
+	if d.Kind == Gateway {
+		gateway{d}.onWatch(w, m)
+		return
+	}
 	if w.Ended {
 		recipe{d}.onWatchEnd(w, w.Err)
 		return

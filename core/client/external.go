@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -16,15 +17,27 @@ import (
 type Link struct {
 	Member      sim.Host
 	Incarnation uint32
+
+	// Local says that the member's Lock or Election service makes the calls for the program. They are the client's
+	// operations like any other, but do not cross the network.
+	Local bool
 }
 
-// externalConn marks the numbers of such connections, which belong to no channel.
-const externalConn = 1 << 63
+// The bits that mark the numbers of such connections, which belong to no channel.
+const (
+	externalConn = 1 << 63
+	localConn    = 1 << 62
+)
+
+// IsLocal reports whether a connection is that of a Link that is Local.
+func IsLocal(conn uint64) bool { return conn&localConn != 0 }
 
 // IsExternal reports whether a connection is a real program's.
 func IsExternal(conn uint64) bool { return conn&externalConn != 0 }
 
-func (l Link) conn() uint64 { return externalConn | uint64(l.Incarnation)<<8 | uint64(l.Member) }
+func (l Link) conn() uint64 {
+	return externalConn | rng.Bit(l.Local)*localConn | uint64(l.Incarnation)<<8 | uint64(l.Member)
+}
 
 func linkOf(conn uint64) Link { return Link{Member: sim.Host(conn), Incarnation: uint32(conn >> 8)} }
 
@@ -54,7 +67,7 @@ func (c *Client) Forward(now sim.Time, ref uint64, req *etcd.Request, to Link, a
 		Call:     now,
 		Return:   never,
 		After:    after,
-		Purpose:  Purpose{Ref: ref, External: true},
+		Purpose:  Purpose{Ref: ref, External: true, Local: to.Local},
 		once:     true,
 		conn:     to.conn(),
 	}
@@ -68,6 +81,26 @@ func (c *Client) Forward(now sim.Time, ref uint64, req *etcd.Request, to Link, a
 	to.send(req, out)
 }
 
+// renewal is a real program's open keep-alive stream. Each keep-alive on it is a call of its own.
+type renewal struct {
+	ref  uint64
+	link Link
+}
+
+// OpenRenewal notes that a real program has opened a keep-alive stream.
+func (c *Client) OpenRenewal(ref uint64, to Link) {
+	c.renewals = append(slices.Clip(c.renewals), renewal{ref, to})
+}
+
+// closeRenewals reports whether it has closed any.
+func (c *Client) closeRenewals(is func(renewal) bool) bool {
+	if !slices.ContainsFunc(c.renewals, is) {
+		return false
+	}
+	c.renewals = slices.DeleteFunc(slices.Clone(c.renewals), is)
+	return true
+}
+
 // CancelExternal ends a call or a stream that its program has given up. It reports whether there was one.
 func (c *Client) CancelExternal(now sim.Time, ref uint64, out *Output) bool {
 	if s := c.externalStream(ref); s != nil {
@@ -78,7 +111,7 @@ func (c *Client) CancelExternal(now sim.Time, ref uint64, out *Output) bool {
 
 	i := slices.IndexFunc(c.open, func(op Operation) bool { return op.Purpose.External && op.Purpose.Ref == ref })
 	if i < 0 {
-		return false
+		return c.closeRenewals(func(r renewal) bool { return r.ref == ref })
 	}
 	op := &c.open[i]
 	op.Err = api.ErrCanceled
@@ -124,4 +157,41 @@ func (c *Client) closeLink(now sim.Time, process Link, out *Output) {
 			c.failStream(s, api.ErrConnection, out)
 		}
 	}
+	c.closeRenewals(func(r renewal) bool { return r.link.endedBy(process) })
+}
+
+// resetLinks fails what real programs have open at a member that goes on running, and so has to be told. Local calls
+// are left alone: the service cancels them itself when it notices.
+func (c *Client) resetLinks(now sim.Time, member sim.Host, out *Output) {
+	for i := 0; i < len(c.open); {
+		op := &c.open[i]
+		if !op.Purpose.External || op.Purpose.Local || op.Endpoint != member {
+			i++
+			continue
+		}
+		op.Err = api.ErrConnection
+		op.abandon()
+		c.finish(i, now, rule.None, out)
+	}
+
+	for _, s := range c.external {
+		if s.link.Member == member && !s.link.Local && !s.ended {
+			c.endStream(s, api.ErrConnection, out)
+			s.send(&etcd.ClientMessage{End: true}, out)
+			out.Deliveries = append(out.Deliveries, Delivery{Ref: s.ref, Err: api.ErrConnection})
+		}
+	}
+	c.closeRenewals(func(r renewal) bool { return r.link.Member == member })
+}
+
+// ReceivesLocally reports whether a member's response, or its message on a stream, is for a Link that is Local.
+func (c *Client) ReceivesLocally(p sim.Payload) bool {
+	switch p := p.(type) {
+	case *etcd.Response:
+		return IsLocal(c.Over(p.ID))
+	case *etcd.ServerMessage:
+		s := c.streamByID(p.Stream)
+		return s != nil && s.link.Local
+	}
+	return false
 }

@@ -108,7 +108,7 @@ func (c *Client) SendOnStream(now sim.Time, ref uint64, r *watch.Request, out *O
 		c.watchSeq++
 		w := Watch{
 			ID:       c.watchSeq,
-			Purpose:  Purpose{Ref: ref, External: true},
+			Purpose:  Purpose{Ref: ref, External: true, Local: s.link.Local},
 			Request:  *r,
 			Endpoint: s.link.Member,
 			Stream:   s.id,

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/lockservice"
 )
 
 // The line that a lock and an election are made of: who wants it puts a key under the same prefix, with its own lease;
@@ -18,30 +19,12 @@ import (
 
 func (d recipe) prefix() string { return d.Name + "/" }
 
-// oldest is a read of the key under the prefix that was created first, newest of the last.
-func (d recipe) oldest() api.Range {
-	return api.Range{Key: d.prefix(), End: mvcc.PrefixEnd(d.prefix()),
-		RangeOptions: mvcc.RangeOptions{SortTarget: mvcc.SortByCreate, SortOrder: mvcc.SortAscend, Limit: 1}}
-}
-
-func (d recipe) newest(until int64) api.Range {
-	r := d.oldest()
-	r.SortOrder, r.MaxCreateRevision = mvcc.SortDescend, until
-	return r
-}
+func (d recipe) oldest() api.Range { return lockservice.Oldest(d.Name) }
 
 // enter puts the key, unless the session has it already. A lock reads who is first in the same transaction.
 func (d recipe) enter() {
 	d.Key = d.prefix() + leaseText(d.Lease)
-	own := api.Range{Key: d.Key}
-	t := api.Txn{
-		Compare: []api.Compare{{Target: api.CompareCreate, Key: d.Key}},
-		Success: []api.Call{api.Put{Key: d.Key, Value: d.Proposal, Lease: d.Lease}},
-		Failure: []api.Call{own},
-	}
-	if d.Kind == Lock {
-		t.Success, t.Failure = append(t.Success, d.oldest()), append(t.Failure, d.oldest())
-	}
+	t := lockservice.Entry(d.Name, api.Put{Key: d.Key, Value: d.Proposal, Lease: d.Lease}, d.Kind == Lock)
 	d.ask(Ask{Purpose: Purpose{Part: enter}, Call: t, NoDeadline: true})
 }
 
@@ -83,7 +66,7 @@ func (d recipe) onEntered(op *Operation) {
 }
 
 func (d recipe) whoIsBefore() {
-	d.ask(Ask{Purpose: Purpose{Part: before}, Call: d.newest(d.Rev - 1), NoDeadline: true})
+	d.ask(Ask{Purpose: Purpose{Part: before}, Call: lockservice.Predecessor(d.Name, d.Rev), NoDeadline: true})
 }
 
 // onBefore waits for the one before to go. When nobody is left a lock makes sure that its own key is still there; an
@@ -167,10 +150,7 @@ func (d recipe) release(why, err string) {
 	d.why, d.err = why, err
 	var c api.Call = api.DeleteRange{Key: d.Key}
 	if d.Kind == Campaign {
-		c = api.Txn{
-			Compare: []api.Compare{{Target: api.CompareCreate, Key: d.Key, Number: d.Rev}},
-			Success: []api.Call{c},
-		}
+		c = lockservice.IfOwned(d.Key, d.Rev, c)
 	}
 	d.ask(Ask{Purpose: Purpose{Part: release}, Call: c, NoDeadline: true})
 }

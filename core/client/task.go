@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/lockservice"
 )
 
 // TaskKind says which of etcdctl's commands a task carries out.
@@ -26,6 +27,7 @@ const (
 	EnableAuth                   // auth enable: Call
 	DescribeUser                 // user get --detail: Call
 	Register                     // a service, which etcdctl has no command for: Name, Proposal, TTL, Again
+	Gateway                      // curl's request to the Lock or Election service: Service, Token
 )
 
 // Command is one of etcdctl's commands of several calls, as it was given.
@@ -46,6 +48,9 @@ type Command struct {
 
 	Again         bool // Register: it starts over when it has lost its lease
 	FirstRoleOnly bool // DescribeUser: etcdctl exits at the first role, because it cannot print one in this format
+
+	Service lockservice.Request
+	Token   string
 }
 
 // Task is such a command with how far it is.
@@ -55,6 +60,7 @@ type Task struct {
 	session
 	survey      survey
 	perf        perf
+	service     lockservice.Call
 	roles       []string // DescribeUser: those that it has yet to ask for
 	deadline    sim.Time // of all its calls together; 0: each has Timeout for itself
 	registered  int      // Register: how often it has written its key
@@ -98,6 +104,8 @@ const (
 
 	login   // an Authenticate, which belongs to a channel
 	account // a call of EnableAuth or DescribeUser
+
+	forGateway // a call or a watch of Gateway
 )
 
 // Purpose ties a call or a watch to the command that it belongs to.
@@ -108,6 +116,7 @@ type Purpose struct {
 	Ref  uint64
 
 	External bool // a real program has made it, and knows it by its Ref
+	Local    bool // the Lock or Election service has made it for that program
 	Kubectl  bool // an API server has made it for kubectl, and so for the user
 }
 
@@ -169,6 +178,8 @@ type Report struct {
 	Exit    int      // its exit code, if that is an unusual one
 	Killed  bool     // Ctrl-C ended it
 	Done    bool
+
+	Service *lockservice.Response // Gateway
 }
 
 // step is one input to a task: the task, the instant, and what comes of it.

@@ -70,6 +70,7 @@ type subscriptions struct {
 	received  chunk.List[Received]
 	events    int64
 	external  []*stream // of real programs
+	renewals  []renewal // likewise; replaced, never written in place
 }
 
 func (s *subscriptions) clone() subscriptions {
@@ -106,7 +107,7 @@ func (s *subscriptions) hash(h uint64) uint64 {
 	for _, x := range s.external {
 		h = x.fold(h)
 	}
-	return h
+	return rng.Optional(h, 0, uint64(len(s.renewals)))
 }
 
 // Received is one response that a watch has been given.

@@ -29,6 +29,14 @@ func (t turn) beginRPC(j job, want *shell.Wanted) {
 	t.shells.put(j)
 
 	rpc := want.RPC
+	endpoints := []client.Endpoint{{Host: sim.Member(rpc.Member)}}
+	options := client.Options{MaxSend: math.MaxInt32, KeepaliveTime: -1, RequireLeader: rpc.RequireLeader}
+	if rpc.Service.Method != 0 {
+		command := client.Command{Kind: client.Gateway, Service: rpc.Service, Token: rpc.Token, Endpoints: endpoints,
+			Options: options}
+		t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.Begin(now, j.waits, command, out) }))
+		return
+	}
 	if rpc.Call == nil && rpc.Watch == nil {
 		return
 	}
@@ -36,8 +44,8 @@ func (t turn) beginRPC(j job, want *shell.Wanted) {
 		Purpose:    client.Purpose{Task: j.waits},
 		Call:       rpc.Call,
 		Watch:      rpc.Watch,
-		Endpoints:  []client.Endpoint{{Host: sim.Member(rpc.Member)}},
-		Options:    client.Options{MaxSend: math.MaxInt32, KeepaliveTime: -1, RequireLeader: rpc.RequireLeader},
+		Endpoints:  endpoints,
+		Options:    options,
 		Token:      rpc.Token,
 		NoDeadline: true,
 		Once:       true,
@@ -65,6 +73,7 @@ func (t turn) curlEvent(process uint64, e *client.Event) {
 	case e.Kind == client.Unreachable && e.Until > t.Now: // the member went away while curl was connecting
 		t.failRPC(process, api.ErrConnection)
 		t.endProcess(process, true)
+	case e.Operation.Purpose.Part != 0, e.Watch.Hidden(): // A service's own calls are not curl's business.
 	case e.Kind == client.Returned && e.Operation.Err != "":
 		t.failRPC(process, e.Operation.Err)
 	case e.Kind == client.Returned:
@@ -75,6 +84,18 @@ func (t turn) curlEvent(process uint64, e *client.Event) {
 		t.print(process, Printed{event: e, Done: true})
 	case e.Kind == client.WatchEnded:
 		t.failRPC(process, e.Text)
+	}
+}
+
+// curlReport gives curl a response of the Lock or Election service, or the end of its request.
+func (t turn) curlReport(r *client.Report) {
+	switch {
+	case r.Service != nil:
+		t.print(r.Task, Printed{text: &script.Refusal{Stdout: gateway.ServiceReply(r.Service)}})
+	case r.Err != "":
+		t.failRPC(r.Task, r.Err)
+	default:
+		t.print(r.Task, Printed{text: &script.Refusal{}, Done: true})
 	}
 }
 

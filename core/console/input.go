@@ -67,6 +67,8 @@ func (c *Console) Arrived(in In, a Arrival) (out Output) {
 func (c *Console) Reported(in In, r *client.Report) (out Output) {
 	t := turn{c, in, &out}
 	switch {
+	case t.isCurl(r.Task):
+		t.curlReport(r)
 	case r.Environ != nil:
 		t.locked(r)
 	case r.Load != client.LoadAsBefore:

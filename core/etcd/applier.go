@@ -25,6 +25,8 @@ type applier struct {
 	// of the entry applied last
 	appliedTerm raft.Term
 
+	inquiries int // logins and other auth entries that write nothing, applied since the backend's last commit
+
 	queue    []raft.Entry // committed, not yet applied
 	applying int          // entries at the head of queue that are being applied
 	// since when they have waited for the database; 0: they have not
@@ -97,7 +99,7 @@ func (a *applier) database() Database {
 // nowhere until a leader says when.
 func (a *applier) load(t *turn, db *Database) {
 	a.store, a.alarms, a.cluster = db.Store.Clone(), db.alarms, db.cluster
-	a.auth = db.auth
+	a.auth, a.inquiries = db.auth, 0
 	a.store.Restart()
 	a.store.Share(t.self.twins.ofStores())
 	a.lessor = lease.Recover(t.self.leaseConfig(), db.leases)

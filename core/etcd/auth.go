@@ -77,6 +77,7 @@ func (s *server) repeatsLogin(t *turn, id uint64, call api.Call) bool {
 
 func (a *applier) applyAuth(t *turn, c api.Auth) (api.Body, string) {
 	if api.Inquires(c) {
+		a.inquiries++
 		return a.queryAuth(t, c)
 	}
 	next, err := a.auth.Apply(c)

@@ -112,6 +112,14 @@ func (s *server) autoCompact(t *turn) {
 	}
 }
 
+// CompactNow has a running member propose a compaction at its current revision, outside its compactor's schedule.
+func (m *Member) CompactNow(now sim.Time, out *Output) {
+	t := m.turn(now, out)
+	m.process.server.proposeOwn(&t, api.Compaction{Revision: t.applier.store.Revision()}, proposal{})
+	m.process.round(&t)
+	m.reap()
+}
+
 // compacted reports to the compactor what became of its proposal.
 func (s *server) compacted(t *turn, text string) {
 	var err error

@@ -36,6 +36,13 @@ func (m *Member) UserOf(c *Credentials) string {
 	return c.CommonName
 }
 
+// ExpireTokens makes the member forget its tokens, as it does when their time to live has passed.
+func (m *Member) ExpireTokens() {
+	if m.process != nil {
+		m.process.applier.tokens = nil
+	}
+}
+
 func (c *Config) tokenTTL() sim.Time { return cmp.Or(c.AuthTokenTTL, auth.DefaultTTL) }
 
 // identify returns whose credentials these are (etcdserver/v3_server.go, AuthInfoFromCtx).

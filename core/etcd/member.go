@@ -208,6 +208,21 @@ func (m *Member) Dismissed(out *Output) {
 	}
 }
 
+// dismissalDelay is how often a member redials a peer, which is how it usually learns that it is refused
+// (rafthttp/transport.go, DialRetryFrequency).
+const dismissalDelay = 100 * sim.Millisecond
+
+// RefusedByPeer reports that another member has refused a message because this one was removed. If a client has asked
+// this very member for the removal, the process lasts long enough to apply it and to answer.
+func (m *Member) RefusedByPeer(now sim.Time, out *Output) {
+	if m.process == nil || !m.process.server.removesItself {
+		m.Dismissed(out)
+		return
+	}
+	t := m.turn(now, out)
+	t.wake(now+dismissalDelay, WakeStop)
+}
+
 const whyRemoved = "the member has been permanently removed from the cluster"
 
 // WasRemoved reports whether a process ended for that reason.

@@ -41,6 +41,9 @@ func (s *server) serveMember(t *turn, req *Request, links *Links) {
 		s.endTransfer(t, handler{req: req, until: t.now + t.self.cfg.RequestTimeout()})
 		return
 	}
+	if c, ok := req.Call.(api.MemberRemove); ok && raft.ID(c.Member) == t.self.id {
+		s.removesItself = true
+	}
 	s.requests.await(t, req)
 	s.propose(t, req)
 }

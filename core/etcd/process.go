@@ -90,6 +90,7 @@ func (p *process) fold(h uint64) uint64 {
 	h = p.streams.fold(p.server.fold(p.applier.fold(p.loop.fold(h))))
 	if s := p.shutdown; s.begun {
 		h = rng.Fold(h, uint64(s.since), uint64(s.successor))
+		h = rng.Optional(h, 0, rng.Bit(s.draining))
 	}
 	return rng.Fold(h, uint64(len(p.incoming)), rng.Bit(p.compacting), rng.Bit(p.paused), uint64(len(p.inbox)))
 }

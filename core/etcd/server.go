@@ -19,6 +19,8 @@ type server struct {
 	publish   publication
 	checker   checker
 	early     []input // requests and streams whose token is newer than the last applied entry
+
+	removesItself bool // it has proposed its own removal for a client
 }
 
 func (s *server) clone() server {
@@ -33,6 +35,7 @@ func (s *server) clone() server {
 
 func (s *server) fold(h uint64) uint64 {
 	h = rng.Optional(h, 0, uint64(len(s.early)))
+	h = rng.Optional(h, 1, rng.Bit(s.removesItself))
 	return rng.Fold(s.requests.fold(h),
 		uint64(s.reads.stage), s.reads.rounds, uint64(len(s.reads.waiting)), uint64(len(s.reads.asked)),
 		uint64(len(s.handlers.list)), uint64(s.handlers.at), uint64(s.leases.scanAt), uint64(len(s.physicals)),

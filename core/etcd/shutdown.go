@@ -6,7 +6,9 @@ import (
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
-// A clean shutdown, as on SIGTERM (etcdserver/server.go, Stop and TryLeadershipTransferOnShutdown).
+// A clean shutdown, as on SIGTERM, has three steps (embed/etcd.go, Close). The member closes its client port, and
+// drains the calls and streams that are open for at most the request timeout. A leader then transfers its leadership.
+// Last, the backend is committed. A watch never ends by itself, so one is enough to make the first step last 7 s.
 
 const (
 	whyStopped = "it was shut down"
@@ -21,13 +23,20 @@ func WasStopped(why string) bool { return why == whyStopped }
 // shutdown is one that is under way.
 type shutdown struct {
 	begun     bool
-	since     sim.Time
-	successor raft.ID // the transfer's target, or raft.None once the transfer has ended
+	draining  bool
+	since     sim.Time // when the current step began
+	successor raft.ID  // the transfer's target, or raft.None once the transfer has ended
 }
 
-// Shutdown makes the process exit cleanly. A leader first hands over to the voter that it has been connected to for the
-// longest time. A paused process is resumed, as systemd sends SIGCONT too.
+// Shutdown makes the process exit cleanly, without waiting for clients.
 func (m *Member) Shutdown(now sim.Time, links *Links, out *Output) {
+	m.Drain(now, out)
+	m.Drained(now, links, out)
+}
+
+// Drain begins a clean shutdown, which goes on when Drained is called. A paused process is resumed, as systemd sends
+// SIGCONT too.
+func (m *Member) Drain(now sim.Time, out *Output) {
 	if m.Paused() {
 		m.Resume(now, out)
 	}
@@ -36,8 +45,29 @@ func (m *Member) Shutdown(now sim.Time, links *Links, out *Output) {
 		return
 	}
 	t := m.turn(now, out)
-	p.shutdown = shutdown{begun: true, since: now}
+	p.shutdown = shutdown{begun: true, draining: true, since: now}
 	t.log(etcdlog.SignalReceived).Text("signal", "terminated")
+}
+
+// Draining reports whether the member is shutting down and still serves its open streams, and until when at most.
+func (m *Member) Draining() (until sim.Time, is bool) {
+	if m.process == nil || !m.process.shutdown.draining {
+		return 0, false
+	}
+	return m.process.shutdown.since + m.self.cfg.RequestTimeout(), true
+}
+
+// HasWatchStreams reports whether a client has a watch stream open at the member.
+func (m *Member) HasWatchStreams() bool { return m.process != nil && len(m.process.streams.flows) > 0 }
+
+// Drained continues a shutdown. A leader hands over to the voter that it has been connected to for the longest time.
+func (m *Member) Drained(now sim.Time, links *Links, out *Output) {
+	p := m.process
+	if p == nil || !p.shutdown.draining {
+		return
+	}
+	t := m.turn(now, out)
+	p.shutdown = shutdown{begun: true, since: now}
 	if voters := p.loop.node.Conf().Voters; p.loop.holdsOffice() && len(voters) > 1 {
 		p.handOver(&t, longestConnected(voters, t.self.id, links))
 	}

@@ -73,10 +73,11 @@ func (d *Data) RecoveryTime() sim.Time {
 }
 
 // commitBackend writes the store's changes to the database file: every 100 ms, or at 10,000 changes (backend.go).
+// A login alone changes nothing there, so the start after a crash applies it again, and its token is valid once more.
 func (p *process) commitBackend(t *turn) {
 	b, cfg := &t.storage.backend, t.self.cfg
 	switch {
-	case p.applier.applied == b.index:
+	case p.applier.applied == b.index+raft.Index(p.applier.inquiries):
 	case t.now < b.at+cmp.Or(cfg.BatchInterval, backendInterval) && b.changes < cmp.Or(cfg.BatchLimit, backendLimit):
 	case p.mustWait(t):
 	case !p.deferCommit(t, diskJob{kind: jobCommit}, commitSyncs):
@@ -92,6 +93,7 @@ func (p *process) writeBackend(t *turn) {
 
 // saveBackend is writeBackend without the metric.
 func (p *process) saveBackend(t *turn) {
+	p.applier.inquiries = 0
 	t.storage.commit(t.now, p.applier.database(), p.applier.applied, p.loop.node.Conf())
 	t.out.event(Event{Kind: BackendCommit, Index: p.applier.applied, Revision: p.applier.store.Revision()})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -239,6 +240,10 @@ func ofClient(w *world.World, h sim.Host, f script.Fact) (string, bool) {
 		return ofWatches(w, h, name), true
 	case "holding":
 		return strconv.Itoa(holding(w.Clients()[h.Number()-1])), true
+	case "expired":
+		return strconv.Itoa(expired(w.Observer().Sessions(h))), true
+	case "member":
+		return w.Clients()[h.Number()-1].MemberInUse().String(), true
 	case "listed":
 		return listed(w, h)
 	case "paused":
@@ -279,6 +284,15 @@ func ofWatches(w *world.World, h sim.Host, name string) string {
 		return strconv.FormatInt(c.Seen(), 10)
 	}
 	return strconv.FormatInt(seen, 10)
+}
+
+func expired(sessions []observer.Session) (count int) {
+	for i := range sessions {
+		if sessions[i].HasExpired {
+			count++
+		}
+	}
+	return count
 }
 
 // lastOf returns the newest operation of a client that is not a keep-alive of a session; nil if it has made none.

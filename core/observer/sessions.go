@@ -108,11 +108,14 @@ func (list sessions) returned(at *Moment, op *client.Operation) sessions {
 			s.HasExpired = s.HasExpired && !at.hasLease(s.Lease) // The answer may have been on its way for long.
 		})
 	}
-	return list.changed(at, op, op.Request.Call, op.Response.Body)
+	for call := range api.Taken(op.Request.Call, op.Response.Body) {
+		list = list.changed(at, op, call)
+	}
+	return list
 }
 
 // changed takes a successful call, or one that is part of a transaction.
-func (list sessions) changed(at *Moment, op *client.Operation, call api.Call, reply any) sessions {
+func (list sessions) changed(at *Moment, op *client.Operation, call api.Call) sessions {
 	switch call := call.(type) {
 	case api.LeaseRevoke:
 		return slices.DeleteFunc(slices.Clone(list), func(s Session) bool { return int64(s.Lease) == call.ID })
@@ -120,15 +123,6 @@ func (list sessions) changed(at *Moment, op *client.Operation, call api.Call, re
 		return list.without(call.Key, call.End)
 	case api.Put:
 		return list.written(at, op, call)
-	case api.Txn:
-		result, _ := reply.(api.TxnReply)
-		taken := call.Failure
-		if result.Succeeded {
-			taken = call.Success
-		}
-		for i := range min(len(taken), len(result.Replies)) {
-			list = list.changed(at, op, taken[i], result.Replies[i].Body)
-		}
 	}
 	return list
 }

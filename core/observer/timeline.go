@@ -123,7 +123,7 @@ func (o *Observer) Commanded(now sim.Time, c script.Command, seq uint64) {
 	switch c.(type) {
 	case script.Disk, script.Drift, script.Latency, script.Drop, script.Delay, script.Duplicate, script.Deliver,
 		script.Hold, script.Described, script.Wipe, script.Corrupt, script.SnapshotRestore, script.SwitchRule,
-		script.ExpireCert, script.Kill:
+		script.ExpireCert, script.Kill, script.Reset, script.DropNext, script.AutoCompact, script.ExpireTokens:
 		kind = mark.Fault
 	case script.Crash:
 		kind = mark.Crash

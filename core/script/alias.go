@@ -70,7 +70,7 @@ func AliasesOf(c Config) Aliases {
 // Verbs whose first argument is a member, and verbs whose arguments may all be.
 const (
 	memberFirst = " crash stop restart wipe corrupt expire-cert pause resume timeout disk drift move-leader place name "
-	membersAll  = " split cut mend latency drop delay duplicate deliver hold "
+	membersAll  = " split cut mend latency drop delay duplicate deliver hold reset drop-next-answer "
 )
 
 // Resolve returns a line with n1 to n9 and c1 to c4 in place of the machines' names, wherever the line names one.

@@ -114,6 +114,11 @@ var facts = [...]FactDoc{
 	{Of: "c", Name: "watching", Kind: NumberFact, Help: msg.Mark("The number of watches the client has open.")},
 	{Of: "c", Name: "holding", Kind: NumberFact,
 		Help: msg.Mark("The number of locks, elections and registrations that the client believes it holds.")},
+	{Of: "c", Name: "expired", Kind: NumberFact,
+		Help: msg.Mark("The number of the client's 8 latest leases that have expired.")},
+	{Of: "c", Name: "member", Kind: MemberFact,
+		Help: msg.Mark("The member that the client is using: that of its newest watch, or else of a keep-alive, or else " +
+			"of its latest request. A fault can name it too, as in crash c1.member.")},
 	{Of: "c", Name: "listed", Kind: NumberFact,
 		Help: msg.Mark("The number of keys, up to 12, that the client believes exist in the range it began to watch last.")},
 	{Of: "c", Name: "events", Kind: NumberFact,

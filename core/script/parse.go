@@ -165,6 +165,9 @@ func (r *reader) build(verb string, o options) Command {
 	if c, ok := r.kubernetes(verb, o); ok {
 		return c
 	}
+	if c, ok := r.clientFault(verb, o); ok {
+		return c
+	}
 	switch verb {
 	case "crash":
 		return Crash{Member: r.target(r.process), Torn: o.has("--torn"), Drop: o.has("--drop")}

@@ -51,7 +51,7 @@ func (c NameClient) String() string { return "name " + string(c.Client) + " " + 
 // IsClientName reports whether a client can have a name. It must not be taken for a machine or a role in a fault.
 func IsClientName(name string) bool {
 	n := Name(name)
-	isReserved := n.place() || n.isRole() || n == All || n == byItself || n == "none"
+	isReserved := n.place() || n.IsRole() || n == All || n == byItself || n == "none"
 	return IsMemberName(name) && len(name) <= ClientNameMax && !isReserved && isLetter(rune(name[0]))
 }
 

@@ -30,10 +30,15 @@ type RPC struct {
 	Token         string
 	RequireLeader bool
 	Continued     bool // a keep-alive that is not the first on its stream
+	Local         bool // the member's Lock or Election service makes it for the program, so no partition affects it
 }
 
-// The Methods that act on a call or a stream that has begun.
+// The Methods that are not etcd's.
 const (
+	RPCRenew = "renew" // the program has opened a keep-alive stream
+	RPCHeld  = "held"  // it has sent something that a partition or a pause keeps from the member
+
+	// These act on a call or a stream that has begun.
 	RPCCancel = "cancel" // the program no longer waits for it
 	RPCSend   = "send"   // a WatchRequest
 	RPCStall  = "stall"  // the program has stopped reading the stream
@@ -63,6 +68,9 @@ func (c RPC) String() string {
 	if c.Continued {
 		text += " --continued"
 	}
+	if c.Local {
+		text += " --local"
+	}
 	return text
 }
 
@@ -72,6 +80,7 @@ func (r *reader) rpc(o options) Command {
 		Token:         o.text("--token"),
 		RequireLeader: o.has("--require-leader"),
 		Continued:     o.has("--continued"),
+		Local:         o.has("--local"),
 	}
 	c.Client = r.place()
 	c.Member = r.member()

@@ -81,7 +81,7 @@ func (r *reader) target(machine func() Name) Name {
 		return machine()
 	}
 	name := Name(r.words[0].text)
-	if !name.isRole() && !name.IsSite() {
+	if !name.IsRole() && !name.IsSite() {
 		return machine()
 	}
 	r.words = r.words[1:]

@@ -1,6 +1,9 @@
 package script
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // A fault names its target as a machine, a role or a site. The world replaces roles and sites with machines.
 
@@ -10,7 +13,24 @@ const (
 	AFollower Name = "follower" // the first other member that the command can apply to
 )
 
-func (n Name) isRole() bool { return n == TheLeader || n == AFollower }
+// memberSuffix makes a role of a client's name: c1.member is the member that c1 is using.
+const memberSuffix = ".member"
+
+// MemberOf returns the role of the member that a client is using.
+func MemberOf(client Name) Name { return client + memberSuffix }
+
+// User returns the client of a role such as c1.member.
+func (n Name) User() (client Name, is bool) {
+	text, hasSuffix := strings.CutSuffix(string(n), memberSuffix)
+	_, isClient := Name(text).Client()
+	return Name(text), hasSuffix && isClient
+}
+
+// IsRole reports whether a name stands for a member that only the run can tell.
+func (n Name) IsRole() bool {
+	_, isUsed := n.User()
+	return n == TheLeader || n == AFollower || isUsed
+}
 
 // Retargeted returns a fault with each of its targets replaced. Any other command is returned as it is.
 func Retargeted(c Command, replace func(Name) Name) Command {
@@ -41,6 +61,11 @@ func Retargeted(c Command, replace func(Name) Name) Command {
 		return c
 	case ExpireCert:
 		c.Member = replace(c.Member)
+		return c
+	case Reset:
+		if c.Member != "" {
+			c.Member = replace(c.Member)
+		}
 		return c
 	case Cut:
 		return Cut{replace(c.From), replace(c.To), c.Both}

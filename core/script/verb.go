@@ -409,7 +409,8 @@ var verbs = [...]Verb{
 		args:     []kind{aProcess}, flags: []string{"--torn", "--drop"},
 	}, {
 		Name: "stop", Category: Processes, Usage: "stop MEMBER",
-		Help:     msg.Mark("Shuts a member down cleanly, as systemctl stop does. A leader first transfers its leadership."),
+		Help: msg.Mark("Shuts a member down cleanly, as systemctl stop does. It refuses new connections, and serves " +
+			"open streams for up to 7 s. A leader then transfers its leadership."),
 		Examples: []string{"stop n1", "stop leader"}, args: []kind{aMember},
 	}, {
 		Name: "restart", Category: Processes,
@@ -439,6 +440,15 @@ var verbs = [...]Verb{
 			"hosts setting. Open connections keep working. NAME is kubeadm's name for a certificate."),
 		Examples: []string{"expire-cert n2 peer", "expire-cert n1 apiserver-etcd-client", "expire-cert n1 /root/client.crt"},
 		args:     []kind{aMember, aCertificate},
+	}, {
+		Name: "expire-tokens", Category: Processes, Usage: "expire-tokens",
+		Help:     msg.Mark("Makes every auth token expire now, so that clients have to log in again."),
+		Examples: []string{"expire-tokens"},
+	}, {
+		Name: "auto-compact", Category: Processes, Usage: "auto-compact",
+		Help: msg.Mark("Makes the leader compact the history up to the current revision, as auto-compaction would. " +
+			"A watch that resumes from an earlier revision is canceled."),
+		Examples: []string{"auto-compact"},
 	}, {
 		Name: "pause", Category: Processes, Usage: "pause MEMBER|CLIENT",
 		Help:     msg.Mark("Pauses a member or client. Incoming messages queue up until it resumes."),
@@ -509,6 +519,15 @@ var verbs = [...]Verb{
 			"unless tcp-backoff is set."),
 		Examples: []string{"heal"},
 	}, {
+		Name: "reset", Category: Network, Usage: "reset CLIENT [MEMBER]",
+		Help:     msg.Mark("Resets a client's connections to one member or to all, which breaks its requests and streams."),
+		Examples: []string{"reset c1", "reset c1 n2"}, args: []kind{aClient, aMember},
+	}, {
+		Name: "drop-next-answer", Category: Messages, Usage: "drop-next-answer CLIENT [--write]",
+		Help: msg.Mark("Loses the answer to a client's next successful request, and resets that connection. With " +
+			"--write, it waits for a request that has changed a key. Until then, heal cancels it."),
+		Examples: []string{"drop-next-answer c1 --write"}, args: []kind{aClient}, flags: []string{"--write"},
+	}, {
 		Name: "drop", Category: Messages, Usage: "drop MESSAGE",
 		Help:     msg.Mark("Drops an in-flight message."),
 		Examples: []string{"drop m17", "drop append-answer n2 > n1"}, args: []kind{aMessage},
@@ -530,11 +549,12 @@ var verbs = [...]Verb{
 		Examples: []string{"hold m17", "hold append n1 > n2"}, args: []kind{aMessage},
 	}, {
 		Name: "grpc", Category: Messages,
-		Usage: "grpc CLIENT MEMBER ID METHOD [BASE64] [--timeout TIME] [--token TEXT] [--require-leader] [--continued]",
+		Usage: "grpc CLIENT MEMBER ID METHOD [BASE64] [--timeout TIME] [--token TEXT] [--require-leader] [--continued] " +
+			"[--local]",
 		Help: msg.Mark("Sends a real program's protobuf request. " +
 			"Recordings of etcdscope cluster consist of these lines."),
 		Examples: []string{"grpc c1 n1 1 Put CgVpbWFnZRICdjI= --timeout 5s"}, args: []kind{aClient, aMember},
-		flags: []string{"--timeout", "--token", "--require-leader", "--continued"},
+		flags: []string{"--timeout", "--token", "--require-leader", "--continued", "--local"},
 	}, {
 		Name: "load", Category: Workload,
 		Usage: "load N/s|--clients N [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] " +

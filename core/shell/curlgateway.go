@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/lockservice"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -37,7 +38,15 @@ func (c *carrier) callGateway(t *transfer, to *probe.Answer) bool {
 
 	t.chunked = r.Stream
 	left := max(t.deadline()-to.Now, 1)
-	if r.Watches {
+	switch {
+	case r.Service.Method == lockservice.Observe:
+		return c.watchGateway(t, probe.RPC{Member: to.Member, Service: r.Service}, left)
+	case r.Service.Method != 0:
+		if t.limit() == 0 { // It may have to wait for as long as somebody else holds the lock.
+			left = 0
+		}
+		return c.rpc(t, probe.RPC{Member: to.Member, Service: r.Service}, left)
+	case r.Watches:
 		return c.watchGateway(t, probe.RPC{Member: to.Member, Watch: r.Watch, Progress: r.Progress}, left)
 	}
 	if len(r.Calls) == 0 {
@@ -72,7 +81,7 @@ func (c *carrier) watchGateway(t *transfer, rpc probe.RPC, left sim.Time) bool {
 	if t.limit() == 0 {
 		left = 0
 	}
-	if rpc.Watch == nil {
+	if rpc.Watch == nil && rpc.Service.Method == 0 {
 		c.addNote(msg.New("The body has no valid create_request, so etcd sends nothing. Keys must be in base64"))
 	}
 	return c.rpc(t, rpc, left)
@@ -101,6 +110,9 @@ func (c *carrier) rpc(t *transfer, rpc probe.RPC, within sim.Time) bool {
 		t.timeOut()
 	case failure == api.ErrConnection || failure == api.ErrTimedOut:
 		t.disconnect()
+	case failure != "" && rpc.Service.Method != 0:
+		status := gateway.Status{Code: api.Unknown, Message: failure}
+		t.receive(status.Response(t.chunked))
 	case failure != "":
 		if failure == api.ErrInvalidAuthToken && !t.chunked {
 			t.header = "Www-Authenticate: " + failure + "\n"

@@ -19,6 +19,7 @@ const (
 	Pong
 	Closed // the process with the number Incarnation has ended, and its connections with it
 	Cancel // from the client: it no longer waits for Request (HTTP/2's RST_STREAM, or the end of the connection)
+	GoAway // the process with the number Incarnation is shutting down, and takes no new calls or streams
 )
 
 // Signal is one of them. It is immutable.

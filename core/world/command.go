@@ -96,6 +96,14 @@ func (w *World) dispatch(c script.Command) error {
 		return w.commandRule(c)
 	case script.Timers:
 		return w.commandTimers(c)
+	case script.Reset:
+		return w.commandReset(c)
+	case script.DropNext:
+		return w.commandDropNext(c)
+	case script.AutoCompact:
+		return w.commandAutoCompact(c)
+	case script.ExpireTokens:
+		return w.commandExpireTokens(c)
 	case script.Place:
 		return w.commandPlace(c)
 	case script.NameClient:

@@ -119,7 +119,7 @@ func (n *network) answers(s *state, g *signal) bool {
 	back := signal{from: g.to, to: g.from}
 	back.Signal = sim.Signal{Client: g.Client, Conn: g.Conn, Incarnation: m.Incarnation()}
 	switch {
-	case g.Kind == sim.Syn && m.Up() && s.listens(g):
+	case g.Kind == sim.Syn && m.Up() && !m.Stopping() && s.listens(g):
 		back.Kind = sim.SynAck
 	case g.Kind == sim.Syn:
 		back.Kind = sim.Rst

@@ -29,7 +29,7 @@ func (w *World) atClient(h sim.Host, input func(*client.Client, *client.Output))
 // deliver hands a packet to its receiver, unless the network was cut meanwhile or nobody is there.
 func (w *World) deliver(p *journal.Packet) {
 	w.cause = p.Record
-	if w.net.Cut(w.net.ends(&w.state, p.From, p.To, p.Conn)) {
+	if w.net.Cut(w.net.ends(&w.state, p.From, p.To, p.Conn)) && !w.isLocal(p) {
 		w.net.lose(&w.state, p)
 		return
 	}
@@ -107,6 +107,9 @@ func (w *cluster) bounce(p *journal.Packet, why msg.Text) {
 }
 
 func (w *World) deliverToClient(p *journal.Packet) {
+	if w.dropsAnswer(p) {
+		return
+	}
 	w.record(journal.Record{Kind: journal.Received, Where: p.To, Packet: p})
 	w.atClient(p.To, func(c *client.Client, out *client.Output) {
 		if m := p.ServerMessage(); m != nil {
@@ -177,7 +180,7 @@ func (w *World) signalDue(e *event) {
 	switch {
 	case e.ok:
 		w.net.signal(&w.state, s)
-	case s.from != 0 && w.net.Cut(w.net.ends(&w.state, s.from, s.to, s.Conn)):
+	case s.from != 0 && !client.IsLocal(s.Conn) && w.net.Cut(w.net.ends(&w.state, s.from, s.to, s.Conn)):
 		w.net.signalAgain(&w.state, s)
 	case beside(s.from, s.to) && s.from != 0:
 		w.toConsole(s.to, console.Arrival{From: s.from, Send: sim.Send{To: s.to, Conn: s.Conn, Incarnation: s.Incarnation,

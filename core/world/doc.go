@@ -22,9 +22,9 @@
 // Reading order: state.go, event.go, cluster.go, world.go, turn.go, deliver.go, command.go, target.go, observe.go,
 // keyframe.go, inspect.go, hash.go. Then by topic:
 //
-//	between the machines: network.go, connection.go, fault.go
-//	members: process.go, startup.go
+//	between the machines: network.go, connection.go, fault.go, client_faults.go
+//	members: process.go, startup.go, shutdown.go
 //	their data: directory.go, backup.go, restore.go, offline.go, corrupt.go
 //	how core/console is carried out: console.go
-//	real programs: external.go
+//	real programs: external.go, witness.go
 package world

@@ -105,7 +105,7 @@ func (w *World) happen(e *event) {
 		w.unacked(e)
 	case evRemoved:
 		if m := w.member(e.host); m.ID() == raft.ID(e.cause) {
-			w.atMember(e.host, (*etcd.Member).Dismissed)
+			w.atMember(e.host, func(m *etcd.Member, out *etcd.Output) { m.RefusedByPeer(w.now, out) })
 		}
 	case evStart:
 		w.startDue(e)

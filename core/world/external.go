@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/internal/filler"
+	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
@@ -43,9 +44,14 @@ func (w *World) commandRPC(c script.RPC) error {
 		return refuse("this run has no connection from %s to %s for real programs", c.Client, c.Member)
 	}
 	from, member := sim.Client(clientNumber), sim.Member(memberNumber)
-	to := client.Link{Member: member, Incarnation: w.member(member).Incarnation()}
+	to := client.Link{Member: member, Incarnation: w.member(member).Incarnation(), Local: c.Local}
 
 	switch c.Method {
+	case script.RPCHeld: // Only a Witness needs to know.
+		return nil
+	case script.RPCRenew:
+		w.client(from).OpenRenewal(c.ID, to)
+		return nil
 	case script.RPCCancel:
 		return w.cancelRPC(from, c)
 	case script.RPCSend, script.RPCStall, script.RPCRead:
@@ -54,6 +60,11 @@ func (w *World) commandRPC(c script.RPC) error {
 		return w.openStream(from, to, c)
 	}
 	return w.forward(from, to, c)
+}
+
+// isLocal reports whether a packet stays inside its member, although it is drawn between that and a client.
+func (s *state) isLocal(p *journal.Packet) bool {
+	return client.IsLocal(p.Conn) || p.To.IsClient() && s.client(p.To).ReceivesLocally(p.Payload)
 }
 
 func credentialsOf(c script.RPC) *etcd.Credentials {

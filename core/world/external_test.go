@@ -1,6 +1,7 @@
 package world
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -342,5 +343,22 @@ func TestCancelingAStalledWatchBreaksNoRule(t *testing.T) {
 	isStripped := func(d client.Delivery) bool { return d.Message.Message.Stripped }
 	if err != nil || !slices.ContainsFunc(p.got[stream.ID], isStripped) {
 		t.Errorf("no event was queued at the cancellation (%v)", err)
+	}
+}
+
+func TestAMemberAnswersTheRequestThatRemovesIt(t *testing.T) {
+	for seed := range uint64(30) {
+		p := newProgram(t, seed+1)
+		p.wait(6 * sim.Second) // etcd refuses a removal until its peers have been connected for 5 s.
+		m := p.w.Members()[seed%3]
+		isSelf := func(info api.MemberInfo) bool { return info.Member == api.Member(m.ID()) }
+		id := m.Roster()[slices.IndexFunc(m.Roster(), isSelf)].ID
+		request := binary.AppendUvarint([]byte{1 << 3}, id)
+
+		removal := p.begin(sim.Member(int(seed%3)+1).String(), "MemberRemove", request)
+		p.wait(2 * sim.Second)
+		if got := p.got[removal.ID]; len(got) != 1 || got[0].Err != "" || m.Up() {
+			t.Errorf("seed %d: the answer is %+v, and the member is up: %v", seed+1, got, m.Up())
+		}
 	}
 }

@@ -47,10 +47,11 @@ func (n *network) command(s *state, c script.Command) error {
 		}, func(from, to sim.Host) { n.setLatency(c, from, to) })
 	case script.Heal:
 		cuts := func(r sim.Rule) bool { return r.Fate == sim.Drop }
-		if !slices.ContainsFunc(n.Rules(), cuts) {
+		if !slices.ContainsFunc(n.Rules(), cuts) && !n.clientFaults.awaitsAnswer() {
 			return refuse("there is no partition or cut link to heal")
 		}
 		s.given(c)
+		clear(n.clientFaults.drops[:])
 		n.Remove(cuts)
 		n.relink(s)
 	}

@@ -26,6 +26,11 @@ func (w *World) Hash() uint64 {
 		h = rng.Optional(h, uint64(member), uint64(others))
 	}
 	h = rng.Optional(h, rng.Name("redial"), uint64(w.net.redialAt))
+	for _, drop := range w.net.clientFaults.drops {
+		if drop.Client != "" {
+			h = rng.Mix(h, rng.Name(drop.String()))
+		}
+	}
 	for i := range w.machines {
 		h = w.machines[i].fold(h)
 	}

@@ -27,6 +27,8 @@ type network struct {
 	rejectedBy [sim.MaxMembers + 1]sim.Set // by member: the members with which its TLS handshakes fail
 	redialAt   sim.Time                    // of the latest evRedial
 
+	clientFaults clientFaults
+
 	readTimeout bool // the trait PeerReadTimeout
 	backoff     bool // the setting tcp-backoff
 }
@@ -68,6 +70,9 @@ func (n *network) route(s *state, at sim.Time, p *journal.Packet) (sim.Fate, sim
 	fate, due := n.Route(at, from, to)
 	if n.backsOff(p) {
 		fate = sim.Drop
+	}
+	if fate == sim.Drop && s.isLocal(p) {
+		fate = sim.Pass
 	}
 	if beside(p.From, p.To) {
 		switch s.console.LinkOf(p.Conn, p.Payload) {

@@ -121,5 +121,6 @@ func (w *cluster) connect(from sim.Host, at place, address string, a *probe.Answ
 	a.Unreachable = cut
 	a.AuthEnabled = m.Up() && m.Auth().Enabled()
 	unready := !m.Serving() && a.Serves == hosts.Clients // The other ports do not wait for a quorum.
-	a.Refused, a.Hangs, a.Timeout = !cut && !m.Up(), cut || m.Paused() || unready, m.Config().RequestTimeout()
+	isClosed := !m.Up() || m.Stopping() && a.Serves == hosts.Clients
+	a.Refused, a.Hangs, a.Timeout = !cut && isClosed, cut || m.Paused() || unready, m.Config().RequestTimeout()
 }

@@ -17,7 +17,7 @@ func (w *cluster) commandMember(c script.Command) error {
 				w.net.dropRaftFrom(&w.state, h, c)
 			}
 			if m.Up() && c.Clean {
-				m.Shutdown(w.now, &w.machine(h).links, &w.memberOut)
+				w.shutDown(h, m)
 			} else if m.Up() {
 				m.Crash(c.Torn, &w.memberOut)
 			}

@@ -10,9 +10,7 @@ import (
 // A fault can name a member by its role. The tape gets the member's own name, so a replay never depends on the choice.
 
 func hasRole(c script.Command) bool {
-	return slices.ContainsFunc(script.Targets(c), func(name script.Name) bool {
-		return name == script.TheLeader || name == script.AFollower
-	})
+	return slices.ContainsFunc(script.Targets(c), script.Name.IsRole)
 }
 
 // castRoles gives a command with members in place of its roles, and returns that command. It tries one follower after
@@ -28,10 +26,14 @@ func (w *World) castRoles(c script.Command, give func(script.Command) error) (sc
 	if leader == "" && slices.Contains(script.Targets(c), script.TheLeader) {
 		return c, refuse("there is no leader at the moment. Wait for an election, or name a member")
 	}
+	cast, err := w.singleRoles(c, leader)
+	if err != nil {
+		return c, err
+	}
 	if split, is := c.(script.Split); is {
-		c = w.completed(split, leader)
+		c = w.completed(split, leader, cast)
 	} else {
-		c = script.Led(c, leader)
+		c = script.Retargeted(c, cast)
 	}
 
 	followers := w.followersFor(c, leader)
@@ -52,6 +54,27 @@ func (w *World) castRoles(c script.Command, give func(script.Command) error) (sc
 		}
 	}
 	return c, firstErr
+}
+
+// singleRoles returns a function that casts the roles that only one member can have, and leaves other names alone.
+func (w *World) singleRoles(c script.Command, leader script.Name) (func(script.Name) script.Name, error) {
+	for _, name := range script.Targets(c) {
+		if user, is := name.User(); is {
+			if _, err := w.Host(user); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return func(name script.Name) script.Name {
+		if user, is := name.User(); is {
+			h, _ := w.Host(user)
+			return script.Name(w.client(h).MemberInUse().String())
+		}
+		if name == script.TheLeader {
+			return leader
+		}
+		return name
+	}, nil
 }
 
 func countOf(names []script.Name, name script.Name) (count int) {
@@ -92,13 +115,16 @@ func (w *World) followersFor(c script.Command, leader script.Name) []script.Name
 
 // completed casts the roles of a split. Its author cannot know which members they stand for, so a member with a role
 // leaves any other group that names it, and the members that nothing names join the last group.
-func (w *World) completed(c script.Split, leader script.Name) script.Split {
-	hasLeader := slices.Contains(script.Targets(c), script.TheLeader)
+func (w *World) completed(c script.Split, leader script.Name, cast func(script.Name) script.Name) script.Split {
+	hasRole := func(name script.Name) bool {
+		isCastAs := func(role script.Name) bool { return role != name && cast(role) == name }
+		return slices.ContainsFunc(script.Targets(c), isCastAs)
+	}
 	groups := make([][]script.Name, len(c.Groups))
 	for i, group := range c.Groups {
-		groups[i] = slices.DeleteFunc(slices.Clone(group), func(name script.Name) bool { return hasLeader && name == leader })
+		groups[i] = slices.DeleteFunc(slices.Clone(group), hasRole)
 	}
-	led := script.Led(script.Split{Groups: groups}, leader)
+	led := script.Retargeted(script.Split{Groups: groups}, cast)
 	c, _ = withFollowers(led, w.followersFor(led, leader)).(script.Split)
 
 	named := script.Targets(c)

@@ -44,6 +44,8 @@ type state struct {
 	fault siteFault // zero between turns
 
 	hasRealServer bool // a real API server has sent an object
+
+	audience *audience // nil unless ShowTo has been called
 }
 
 // record appends to the journal. Unless r names a cause, it is what was recorded last in this turn.
@@ -54,6 +56,9 @@ func (s *state) record(r journal.Record) uint64 {
 		r.Cause = s.cause
 	}
 	s.cause = s.journal.Add(&r)
+	if s.audience != nil {
+		s.audience.records = append(s.audience.records, r)
+	}
 	return s.cause
 }
 

@@ -19,6 +19,7 @@ func (w *cluster) tick(e *event) {
 	w.queue.Push(w.now+w.interval(e.host), *e)
 	m.FastForward(w.now, &w.machine(e.host).links)
 	w.atMember(e.host, func(m *etcd.Member, out *etcd.Output) { m.Tick(w.now, out) })
+	w.continueShutdown(e.host)
 }
 
 // interval returns how long a tick of a member takes: a fast clock ticks more often.

@@ -201,7 +201,7 @@ func (w *World) Clone() *World {
 func (w *World) cloneState() *World {
 	c := *w
 	c.twins = nil
-	c.deliveries = nil
+	c.deliveries, c.audience = nil, nil
 	c.net.stalls = slices.Clone(w.net.stalls)
 	c.queue = w.queue.Clone()
 	c.tape = w.tape[:len(w.tape):len(w.tape)]
@@ -283,6 +283,7 @@ func (w *World) takeTurn(by sim.Time) bool {
 	w.turn++
 	w.cause = 0
 	w.happen(&e)
+	w.endTurn(nil)
 	return true
 }
 
@@ -301,7 +302,9 @@ func (w *World) takeCommand(by sim.Time) bool {
 		if w.missed == nil && IsMissingMessage(err) {
 			w.missed = t.Command
 		}
+		t.Command = nil
 	}
+	w.endTurn(t.Command)
 	return true
 }
 
@@ -321,6 +324,7 @@ func (w *World) Do(c script.Command) error {
 		w.turn--
 		return err
 	}
+	w.endTurn(c)
 	if w.pos < len(w.tape) {
 		w.tape = w.tape[:w.pos:w.pos]
 	}

@@ -68,7 +68,6 @@ func TestWhatIsNotSimulatedSaysWhy(t *testing.T) {
 	for method, reason := range map[string]string{
 		"/etcdserverpb.Maintenance/Hash":      "Use HashKV",
 		"/etcdserverpb.Maintenance/Downgrade": "downgrades",
-		"/v3lockpb.Lock/Lock":                 "concurrency package",
 		"/other.Service/Method":               "is not simulated",
 	} {
 		wantError(t, conn.Invoke(ctx, method, &pb.StatusRequest{}, &pb.StatusResponse{}), codes.Unimplemented, reason)
@@ -132,7 +131,8 @@ func TestHTTPEndpoints(t *testing.T) {
 		{"POST", "/v3/kv/put", `{"key":"YQ==","value":"MQ=="}`, 200, `"revision":"2"`},
 		{"POST", "/v3beta/kv/range", `{"key":"YQ=="}`, 200, `"value":"MQ=="`},
 		{"POST", "/v3/kv/put", `{}`, 400, "key is not provided"},
-		{"POST", "/v3/lock/lock", `{}`, 501, "not simulated"},
+		{"POST", "/v3/lock/lock", `{"name":"bA=="}`, 200, `"key":"bC`},
+		{"POST", "/v3/election/leader", `{"name":"ZQ=="}`, 500, "election: no leader"},
 	} {
 		code, body := request(t, test.method, c.url(1, 3)+test.path, test.body)
 		if code != test.code || !strings.Contains(body, test.want) {

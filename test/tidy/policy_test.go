@@ -19,8 +19,9 @@ var belongsTo = map[string]string{
 	// Their types appear in public signatures, so their import paths cannot change.
 	"internal/msg":     "internal/base",
 	"internal/etcdlog": "core",
-	// It is shared by core/ and web/, and must not become public.
-	"internal/steps": "core",
+	// They are shared by core/ and a higher layer, and must not become public.
+	"internal/steps":       "core",
+	"internal/lockservice": "core",
 	// Only packages below web/ may import pictures.
 	"web/internal/draw/picture/picturetest": "internal/testkit",
 }

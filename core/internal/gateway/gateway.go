@@ -2,7 +2,8 @@
 // their outcomes to JSON. It sends nothing itself. etcd uses grpc-gateway and protojson, which are too large for the
 // browser binary, so test/oracle/gateway compares this package with them.
 //
-// Reading order: gateway.go, schema.go, decode.go, scalar.go, request.go, reply.go, auth.go, status.go.
+// Reading order: gateway.go, schema.go, decode.go, scalar.go, request.go, reply.go, auth.go, service.go,
+// status.go.
 package gateway
 
 import (
@@ -12,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/lockservice"
 )
 
 // ContentType is that of every response.
@@ -21,6 +23,8 @@ const ContentType = "application/json"
 type Request struct {
 	Calls  []api.Call // one, except that a stream of keep-alives has any number
 	Stream bool       // the response has a line for each message: see Line
+
+	Service lockservice.Request // instead of Calls, if it has a Method
 
 	Watches  bool           // it opens a watch stream, which stays open even if it creates no watch
 	Watch    *watch.Request // the watch that it creates, if any
@@ -81,8 +85,6 @@ const (
 // omitted are etcd's other routes.
 var omitted = [...]struct{ prefix, names, instead string }{
 	{"cluster/member/", "add remove update promote", "Use: etcdctl member"},
-	{"lock/", "lock unlock", "Use: etcdctl lock"},
-	{"election/", "campaign proclaim leader observe resign", "Use: etcdctl elect"},
 	{"maintenance/", "snapshot", "Use: etcdctl snapshot save"},
 	{"maintenance/", "transfer-leadership", "Use: etcdctl move-leader"},
 	{"maintenance/", "hash", "Use /v3/maintenance/hashkv."},
@@ -99,14 +101,18 @@ func Serves(path string) bool {
 func Parse(method, path, body string) (Request, error) {
 	_, name, _ := strings.Cut(path[1:], "/")
 	at := slices.IndexFunc(routes[:], func(r route) bool { return r.path == name })
+	service := slices.IndexFunc(serviceRoutes[:], func(r serviceRoute) bool { return r.path == name })
 	instead := insteadOf(name)
+	isStream := name == watchPath || name == keepAlivePath
 	switch {
-	case at < 0 && instead == "" && name != watchPath && name != keepAlivePath:
+	case at < 0 && service < 0 && instead == "" && !isStream:
 		return Request{}, &Status{api.NotFound, "Not Found"}
 	case method != "POST":
 		return Request{}, &Status{api.Unimplemented, "Method Not Allowed"}
 	case instead != "":
 		return Request{}, &unsupported.Error{What: "the gateway's " + path, Instead: instead}
+	case service >= 0:
+		return parseService(serviceRoutes[service], body)
 	case name == watchPath:
 		return parseWatch(body)
 	case name == keepAlivePath:

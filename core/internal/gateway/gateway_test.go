@@ -13,8 +13,8 @@ import (
 
 // To record again, run test/oracle/gateway with -record for each version.
 func TestRecordedResponses(t *testing.T) {
-	for _, name := range []string{"3.6", "3.7", "auth-3.6", "auth-3.7"} {
-		version := strings.TrimPrefix(name, "auth-")
+	for _, name := range []string{"3.6", "3.7", "auth-3.6", "auth-3.7", "locks-3.6", "locks-3.7"} {
+		version := name[strings.Index(name, "3."):]
 		recording, err := os.ReadFile("testdata/etcd-" + name + ".jsonl")
 		if err != nil {
 			t.Fatal(err)

@@ -40,6 +40,13 @@ var schemas = [...]struct{ name, fields string }{
 	{"AuthRoleGrantPermissionRequest", "name:string perm:Permission"},
 	{"Permission", "permType:PermissionType key:bytes range_end:bytes"},
 	{"AuthRoleRevokePermissionRequest", "role:string key:bytes range_end:bytes"},
+	{"LockRequest", "name:bytes lease:int64"},
+	{"UnlockRequest", "key:bytes"},
+	{"CampaignRequest", "name:bytes lease:int64 value:bytes"},
+	{"ProclaimRequest", "leader:LeaderKey value:bytes"},
+	{"ResignRequest", "leader:LeaderKey"},
+	{"LeaderRequest", "name:bytes"},
+	{"LeaderKey", "name:bytes key:bytes rev:int64 lease:int64"},
 }
 
 // enums lists the values of each enum, from 0 up.

@@ -23,6 +23,8 @@ func (g *gate) set(open bool) {
 	}
 }
 
+func (g *gate) isOpen() bool { return g.opens.Load() == nil }
+
 // wait returns true when the gate is open, or false if giveUp is closed first.
 func (g *gate) wait(giveUp <-chan struct{}) bool {
 	for opens := g.opens.Load(); opens != nil; opens = g.opens.Load() {
@@ -44,6 +46,7 @@ type gatedConn struct {
 	once    sync.Once
 	closed  chan struct{}
 	onClose func()
+	onHold  func() // is called when the program has sent something that has to wait
 }
 
 func (c *gatedConn) Read(b []byte) (n int, err error) {
@@ -55,6 +58,9 @@ func (c *gatedConn) Read(b []byte) (n int, err error) {
 	}
 
 	// The gate may have closed while the read was blocked, so it is checked afterward.
+	if n > 0 && !c.in.isOpen() {
+		c.onHold()
+	}
 	if !c.in.wait(c.closed) {
 		return 0, net.ErrClosed
 	}

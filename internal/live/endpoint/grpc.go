@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/encoding"
+	_ "google.golang.org/grpc/encoding/gzip" // etcd accepts compressed requests.
 	"google.golang.org/grpc/health"
 	"google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/keepalive"
@@ -24,7 +25,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/live/realtime"
 )
 
-// The services are not the generated ones, because requests are never unmarshaled here. They go into the recording as
+// The main services are not the generated ones, because requests are never unmarshaled here. They go into the recording as
 // they came, and the world decodes them, so a replay cannot read them differently.
 
 // pingInterval is etcd's --grpc-keepalive-min-time. A client that pings more often is disconnected.
@@ -57,6 +58,7 @@ func (p *process) newGRPCServer() *grpc.Server {
 	for _, service := range p.services() {
 		s.RegisterService(service, nil)
 	}
+	p.registerLockServices(s)
 	grpc_health_v1.RegisterHealthServer(s, health.NewServer())
 	return s
 }

@@ -13,6 +13,8 @@ import (
 	"github.com/grpc-ecosystem/grpc-gateway/v2/runtime"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/etcdserverpb/gw"
+	electiongw "go.etcd.io/etcd/server/v3/etcdserver/api/v3election/v3electionpb/gw"
+	lockgw "go.etcd.io/etcd/server/v3/etcdserver/api/v3lock/v3lockpb/gw"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials/insecure"
@@ -50,11 +52,8 @@ const jsonOverhead = 4
 
 func (p *process) serveGateway(w http.ResponseWriter, r *http.Request) {
 	gateway, err := p.gateway()
-	path := r.URL.Path
 	switch {
 	case err != nil:
-	case strings.HasPrefix(path, "/v3/lock/"), strings.HasPrefix(path, "/v3/election/"):
-		err = status.Error(codes.Unimplemented, noRecipes)
 	case r.Header.Get("Upgrade") == "websocket":
 		err = status.Error(codes.Unimplemented, "etcdscope: the gateway's WebSocket mode is not simulated. Use POST")
 	default:
@@ -104,6 +103,8 @@ func (p *process) newGateway() (http.Handler, error) {
 		gw.RegisterClusterHandler(ctx, mux, conn),
 		gw.RegisterMaintenanceHandler(ctx, mux, conn),
 		gw.RegisterAuthHandler(ctx, mux, conn),
+		lockgw.RegisterLockHandler(ctx, mux, conn),
+		electiongw.RegisterElectionHandler(ctx, mux, conn),
 	)
 }
 

@@ -117,7 +117,7 @@ func (l *Limits) admit(method string) error {
 	}
 	switch method[strings.LastIndexByte(method, '/')+1:] {
 	case "Range", "DeleteRange", "Compact", "Defragment", "Status", "Alarm", "MemberList", "Authenticate", "Check",
-		"LeaseKeepAlive", "LeaseRevoke":
+		"LeaseKeepAlive", "LeaseRevoke", "Unlock", "Resign", "Leader":
 		return nil
 	}
 	return rpctypes.ErrGRPCRequestTooManyRequests

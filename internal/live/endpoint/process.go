@@ -2,10 +2,14 @@ package endpoint
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"log"
+	"maps"
 	"net"
 	"net/http"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -27,11 +31,13 @@ type process struct {
 
 	listener  net.Listener
 	grpc      *grpc.Server
+	web       *http.Server
 	grpcConns *handoff
 	httpConns *handoff
 	gateway   func() (http.Handler, error) // builds it on first use
 	slots     chan struct{}                // has a value for each connection
 	stopped   chan struct{}
+	draining  sync.Once
 
 	mu    sync.Mutex
 	conns map[*gatedConn]struct{}
@@ -55,9 +61,9 @@ func startProcess(s *Server, conn realtime.Conn, receiveLimit int, listener net.
 	p.gateway = sync.OnceValues(p.newGateway)
 
 	// There are no timeouts, because a connection has to outlast any pause.
-	web := &http.Server{Handler: p, ErrorLog: log.New(io.Discard, "", 0)}
+	p.web = &http.Server{Handler: p, ErrorLog: log.New(io.Discard, "", 0)}
 	go func() { _ = p.grpc.Serve(p.grpcConns) }()
-	go func() { _ = web.Serve(p.httpConns) }()
+	go func() { _ = p.web.Serve(p.httpConns) }()
 	go p.accept()
 	return p
 }
@@ -77,6 +83,29 @@ func (p *process) stop() {
 	_ = p.httpConns.Close()
 	_ = p.grpcConns.Close()
 	go p.grpc.Stop()
+}
+
+// drain closes the port, and tells programs to take new calls elsewhere. Those that are open go on until stop.
+func (p *process) drain() {
+	p.draining.Do(func() {
+		_ = p.listener.Close()
+		go p.grpc.GracefulStop()
+		go p.web.SetKeepAlivesEnabled(false) // This closes the idle connections.
+	})
+}
+
+// reset breaks the connections, and leaves the port open.
+func (p *process) reset() {
+	p.mu.Lock()
+	conns := slices.Collect(maps.Keys(p.conns))
+	p.mu.Unlock()
+
+	for _, c := range conns {
+		if tcp, is := c.Conn.(*net.TCPConn); is {
+			_ = tcp.SetLinger(0) // Close then sends RST instead of FIN.
+		}
+		_ = c.Close()
+	}
 }
 
 // acceptRetry is the wait after an error such as "too many open files".
@@ -113,6 +142,7 @@ func (p *process) accept() {
 func (p *process) dispatch(raw net.Conn) {
 	c := &gatedConn{Conn: raw, in: &p.in, out: &p.out, closed: make(chan struct{})}
 	c.onClose = func() { p.forget(c) }
+	c.onHold = func() { p.server.cluster.Held(p.conn) }
 	if !p.remember(c) {
 		_ = c.Close()
 		return
@@ -125,11 +155,32 @@ func (p *process) dispatch(raw net.Conn) {
 		return
 	}
 	c.unread = start
-	if string(start) == preface {
+	switch {
+	case string(start) == preface:
 		p.grpcConns.give(c)
-	} else {
+	case strings.HasPrefix(string(start), tlsHandshake):
+		p.refuseTLS(c)
+	default:
 		p.httpConns.give(c)
 	}
+}
+
+// tlsHandshake is how a ClientHello starts: the record's type, and the major version.
+const tlsHandshake = "\x16\x03"
+
+// refuseTLS explains in the terminal, because a TLS client shows no text that comes before its handshake. The HTTP
+// response is for those that recognize one, and then say that the server has no TLS.
+func (p *process) refuseTLS(c net.Conn) {
+	layout := p.server.layout
+	advice := fmt.Sprintf("A program tried TLS, which etcdscope cluster does not have. Connect to %s, and give the "+
+		"client no certificates.", layout.URL(layout.Port(p.conn.Link)))
+	p.server.tlsHint.Do(func() { p.server.warn(advice) })
+
+	_, _ = io.WriteString(c, "HTTP/1.0 400 Bad Request\r\n\r\n"+advice+"\n")
+	// Closing with unread data would reset the connection, and the client might never see the response.
+	_ = c.SetReadDeadline(time.Now().Add(time.Second))
+	_, _ = io.Copy(io.Discard, c)
+	_ = c.Close()
 }
 
 // remember reports false if the process has stopped.

@@ -5,7 +5,8 @@
 // state of its link: it is closed while the member is down, and passes no bytes while the member is paused or cut off.
 // That has to happen below gRPC, which would otherwise answer keepalive pings by itself.
 //
-// Reading order: server.go, process.go, conn.go, grpc.go, streams.go, reply.go, status.go, http.go, limits.go.
+// Reading order: server.go, process.go, conn.go, grpc.go, streams.go, services.go, service_call.go, reply.go,
+// status.go, http.go, limits.go.
 package endpoint
 
 import (
@@ -93,6 +94,7 @@ type Server struct {
 	layout  Layout
 	limits  *Limits
 	warn    func(text string)
+	tlsHint sync.Once
 
 	mu        sync.Mutex
 	reserved  *Ports
@@ -120,6 +122,9 @@ func NewServer(c *realtime.Cluster, ports *Ports, limits *Limits, warn func(text
 func (s *Server) Update(link realtime.Link, state realtime.LinkState) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if p := s.processes[link]; p != nil && state.Resets != s.states[link].Resets {
+		p.reset()
+	}
 	s.states[link] = state
 	s.apply(link)
 }
@@ -144,6 +149,9 @@ func (s *Server) apply(link realtime.Link) {
 	}
 
 	answers := isUp && p.conn.Incarnation == state.Incarnation && !state.Silent
+	if answers && state.Stopping && !isCut {
+		p.drain()
+	}
 	p.in.set(answers && !state.CutIn)
 	p.out.set(answers && !state.CutOut)
 }

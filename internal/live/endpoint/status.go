@@ -2,7 +2,6 @@ package endpoint
 
 import (
 	"errors"
-	"strings"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -53,8 +52,6 @@ const (
 		"To copy the keys, read them with a range request"
 	noHash      = "etcdscope: the simulated members have no database file to hash. Use HashKV (etcdctl endpoint hashkv)"
 	noDowngrade = "etcdscope: downgrades are not simulated"
-	noRecipes   = "etcdscope: the Lock and Election services are not simulated. Use leases, transactions and watches, " +
-		"as etcdctl lock and clientv3's concurrency package do"
 )
 
 func unimplemented(_ any, stream grpc.ServerStream) error {
@@ -67,8 +64,6 @@ func unimplemented(_ any, stream grpc.ServerStream) error {
 		reason = noHash
 	case method == "/etcdserverpb.Maintenance/Downgrade":
 		reason = noDowngrade
-	case strings.HasPrefix(method, "/v3lockpb."), strings.HasPrefix(method, "/v3electionpb."):
-		reason = noRecipes
 	}
 	return status.Error(codes.Unimplemented, reason)
 }

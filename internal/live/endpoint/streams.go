@@ -66,6 +66,7 @@ func (p *process) forwardWatchRequests(ctx context.Context, from grpc.ServerStre
 // keepAlive renews leases one at a time, as etcd does.
 func (p *process) keepAlive(stream grpc.ServerStream) error {
 	ctx := stream.Context()
+	defer p.server.cluster.OpenRenewal(p.conn)()
 	for continued := false; ; continued = true {
 		var request received
 		if err := stream.RecvMsg(&request); errors.Is(err, io.EOF) {

@@ -59,6 +59,28 @@ func (c *Cluster) Call(ctx context.Context, from Conn, rpc script.RPC) (client.D
 	}
 }
 
+// OpenRenewal notes that a keep-alive stream is open until the function that it returns is called. A member that is
+// shutting down waits for it.
+func (c *Cluster) OpenRenewal(from Conn) (end func()) {
+	rpc := script.RPC{Method: script.RPCRenew}
+	c.address(&rpc, from)
+	c.post(func() {
+		if c.reaches(from) {
+			_ = c.do(rpc)
+		}
+	})
+	return func() {
+		c.post(func() { _ = c.do(about(rpc, script.RPCCancel)) }) // The member may have closed it.
+	}
+}
+
+// Held notes that a program has sent something that cannot reach its member for now.
+func (c *Cluster) Held(from Conn) {
+	rpc := script.RPC{Method: script.RPCHeld}
+	c.address(&rpc, from)
+	c.post(func() { _ = c.do(rpc) })
+}
+
 func (c *Cluster) address(rpc *script.RPC, from Conn) {
 	rpc.Client = script.ClientName(from.Client)
 	rpc.Member = script.MemberName(from.Member)

@@ -12,6 +12,8 @@ type Link struct{ Client, Member int }
 type LinkState struct {
 	Incarnation uint32 // of the member's process; 0 if none runs
 	Silent      bool   // the process is paused, or does not serve clients yet
+	Stopping    bool   // it is shutting down cleanly
+	Resets      uint32 // how often the link's connections have been reset
 	CutIn       bool   // nothing gets to the member
 	CutOut      bool   // nothing gets back
 
@@ -39,9 +41,11 @@ func (l *links) refresh(w *world.World) {
 func stateOf(w *world.World, l Link) LinkState {
 	from, to := sim.Client(l.Client), sim.Member(l.Member)
 	s := LinkState{CutIn: w.Network().Cut(from, to), CutOut: w.Network().Cut(to, from)}
+	s.Resets = w.Resets(from, to)
 	if m := w.Members()[l.Member-1]; m.Up() {
 		s.Incarnation = m.Incarnation()
 		s.Silent = m.Paused() || !m.Serving()
+		s.Stopping = m.Stopping()
 		s.ReceiveLimit = m.ReceiveLimit()
 	}
 	return s

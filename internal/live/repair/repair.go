@@ -23,7 +23,7 @@ func name(h sim.Host) script.Name { return script.Name(h.String()) }
 
 func network(w *world.World) (commands []script.Command) {
 	isCut := func(r sim.Rule) bool { return r.Fate == sim.Drop }
-	if slices.ContainsFunc(w.Network().Rules(), isCut) {
+	if slices.ContainsFunc(w.Network().Rules(), isCut) || w.AwaitsAnswer() {
 		commands = append(commands, script.Heal{})
 	}
 

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -91,7 +92,8 @@ func send(t *testing.T, server *embed.Etcd, e curltest.Exchange, lines int) stri
 	if e.Authorization != "" {
 		request.Header.Set("Authorization", e.Authorization)
 	}
-	watches := e.Method == "POST" && (request.URL.Path == "/v3/watch" || request.URL.Path == "/v3beta/watch")
+	streams := []string{"/v3/watch", "/v3beta/watch", "/v3/election/observe"}
+	watches := e.Method == "POST" && slices.Contains(streams, request.URL.Path)
 	if watches && lines == 0 {
 		time.AfterFunc(linger, cancel)
 	}

@@ -49,6 +49,20 @@ func fault(command script.Command, line string) string {
 		return tr.T("Let %s time out", c.Member)
 	case script.ExpireCert:
 		return tr.T("Let a certificate expire on %s: %s", c.Member, c.Which)
+	case script.ExpireTokens:
+		return tr.T("Let the auth tokens expire")
+	case script.AutoCompact:
+		return tr.T("Let the leader compact the history")
+	case script.Reset:
+		if c.Member != "" {
+			return tr.T("Reset the connections from %s to %s", c.Client, c.Member)
+		}
+		return tr.T("Reset %s's connections", c.Client)
+	case script.DropNext:
+		if c.Write {
+			return tr.T("Lose the answer to %s's next write", c.Client)
+		}
+		return tr.T("Lose the answer to %s's next request", c.Client)
 	case script.Timers:
 		return timers(c)
 	case script.SwitchRule:

@@ -242,6 +242,10 @@ func (a action) onNetwork(gave claim.Claim, hosts, common say.Hosts) say.Sentenc
 		return say.That(gave, "duplicated a message")
 	case script.Drop:
 		return say.That(gave, "dropped a message")
+	case script.DropNext:
+		return say.That(gave, "dropped an answer")
+	case script.Reset:
+		return say.That(gave, "reset a client's connections")
 	}
 	return say.Sentence{}
 }
@@ -259,6 +263,10 @@ func (a action) onSimulator(gave claim.Claim) say.Sentence {
 		return say.That(gave, "typed a password")
 	case script.ExpireCert:
 		return say.That(gave, "let a certificate expire on %s", c.Member)
+	case script.ExpireTokens:
+		return say.That(gave, "let the auth tokens expire")
+	case script.AutoCompact:
+		return say.That(gave, "had the history compacted")
 	case script.Drift:
 		return say.That(gave, "changed the speed of a member's clock")
 	case script.Corrupt:

@@ -201,6 +201,9 @@ func consequence(p *part, gave claim.Gave) say.Sentence {
 		if isServers {
 			return say.That(gave, "It loses its caches. The objects themselves are in etcd.")
 		}
+		if c.Clean {
+			return say.That(gave, "It refuses new connections, and gives any open streams a few seconds before it exits.")
+		}
 	case script.Pause:
 		if isServers {
 			return say.That(p.after(claim.Has(hostOf(c.Member), claim.Paused)),
