@@ -13,6 +13,7 @@ var notHashed = map[string]string{
 	"self.host":             "the world's: it says in which order the members' digests stand",
 	"self.id":               "whose directory it is: hashed with that",
 	"applier.blockedSince":  "only the log reads it",
+	"applier.inquiries":     "follows from the log and the backend's index",
 	"process.ended":         "false between inputs",
 	"process.fastForwarded": "its effect, the election timer, is hashed; the flag would make unchanged saved runs differ",
 }

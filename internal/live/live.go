@@ -2,7 +2,8 @@
 //
 //	program ──gRPC, HTTP──▶ endpoint ──▶ realtime ──▶ core/world
 //	test, page ───HTTP────▶ control ──▶    │
-//	                                       └──▶ recording ──▶ a file, or the page
+//	                         chaos ──▶     ├──▶ recording ──▶ a file, or the page
+//	                                       └──▶ evidence ──▶ the closing report
 //
 // This package opens the ports and connects the parts.
 package live
@@ -25,9 +26,11 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/budget"
 	"github.com/etcdscope/etcdscope/internal/live/control"
 	"github.com/etcdscope/etcdscope/internal/live/endpoint"
+	"github.com/etcdscope/etcdscope/internal/live/evidence"
 	"github.com/etcdscope/etcdscope/internal/live/realtime"
 )
 
@@ -42,6 +45,8 @@ type Options struct {
 	Pages http.Handler   // serves the site. It needs a Log that is kept
 	Meter endpoint.Meter // nil measures this process
 
+	Collects bool // evidence for a report, which costs CPU time and memory
+
 	// Notify is given lines for the user. It must not block.
 	Notify func(text string)
 }
@@ -50,6 +55,9 @@ type Options struct {
 type Instance struct {
 	Cluster *realtime.Cluster
 	Layout  endpoint.Layout
+
+	// Collector is nil unless the options ask for one. Use it only inside Cluster.Inspect.
+	Collector *evidence.Collector
 
 	options Options
 	limits  *endpoint.Limits
@@ -66,7 +74,13 @@ func Open(o Options) (*Instance, error) {
 		o.Meter = budget.Process{}
 	}
 	notify := func(at sim.Time, text string) { o.Notify(fmt.Sprintf("[%.3fs] %s", float64(at)/1e6, text)) }
-	cluster, err := realtime.New(realtime.Options{Config: o.Config, Log: o.Log, Notify: notify})
+	var collector *evidence.Collector
+	started := func(w *world.World) {
+		if o.Collects {
+			collector = evidence.Collect(w)
+		}
+	}
+	cluster, err := realtime.New(realtime.Options{Config: o.Config, Log: o.Log, Notify: notify, Started: started})
 	if err != nil {
 		return nil, err
 	}
@@ -77,12 +91,13 @@ func Open(o Options) (*Instance, error) {
 
 	limits := endpoint.NewLimits(o.Meter, o.Config.MemoryBudget())
 	return &Instance{
-		Cluster: cluster,
-		Layout:  ports.Layout,
-		options: o,
-		limits:  limits,
-		server:  endpoint.NewServer(cluster, ports, limits, o.Notify),
-		control: listener,
+		Cluster:   cluster,
+		Layout:    ports.Layout,
+		Collector: collector,
+		options:   o,
+		limits:    limits,
+		server:    endpoint.NewServer(cluster, ports, limits, o.Notify),
+		control:   listener,
 	}, nil
 }
 

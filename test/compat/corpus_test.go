@@ -43,6 +43,10 @@ func linesOf(t *testing.T, name string, dirs ...string) (lines []string) {
 // replay exactly or be flagged.
 func mustReplay(name string) bool { return correctedRuns[name] == "" }
 
+// isCorrected reports whether a correction has changed a run of one of the later baselines. Since model 0.11, a member
+// that is stopped cleanly waits for its API server's watches.
+func isCorrected(name string) bool { return strings.TrimSuffix(name, ".etcd") == "static-pod-manifest" }
+
 func read(t *testing.T, path string) string {
 	t.Helper()
 	data, err := os.ReadFile(path)

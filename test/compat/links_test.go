@@ -66,7 +66,8 @@ func TestLinksOpenWithAllTheirCommands(t *testing.T) {
 			}
 			exact := o.frame.Run.Replay == wire.ReplayExact
 			flagged := strings.Contains(o.frame.Run.Warning, "model has changed")
-			if exact == flagged || !exact && (slices.Contains(laterBaselines, dir) || dir == baseline && mustReplay(l.name)) {
+			isKept := slices.Contains(laterBaselines, dir) && !isCorrected(l.name) || dir == baseline && mustReplay(l.name)
+			if exact == flagged || !exact && isKept {
 				t.Errorf("%s%s replays %q with the warning %q", dir, l.name, o.frame.Run.Replay, o.frame.Run.Warning)
 			}
 			// These two pick messages by number.

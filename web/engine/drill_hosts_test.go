@@ -25,7 +25,7 @@ func TestTheUsualMistakesFailTheKubeadmDrill(t *testing.T) {
 		"only the flag":          {[]string{"sed -i" + flag + manifest, restart}, 1},
 		"not the mount":          {[]string{"sed -i -e" + flag + " -e" + volume + manifest}, 1},
 		"a copy of the manifest": {[]string{"sed -i.bak" + volume + manifest, restart}, 1},
-		"a stale API server":     {[]string{"sed -i" + volume + manifest}, 2},
+		"a stale API server":     {[]string{"sed -i" + volume + manifest, "sleep 10"}, 2},
 		"stale kubelets":         {[]string{"sed -i" + volume + manifest, pods}, 3},
 	} {
 		if !tier.WantsAll() && slices.Contains(repeats, name) {

@@ -33,7 +33,10 @@ type liveCluster struct {
 	log      *realtime.Log
 	file     *lazyFile // of --record
 
+	trial *trial
+
 	scriptFailed atomic.Bool
+	hasBroken    bool // through no fault of the program
 }
 
 // clusterGarbage is the GC percentage. The heap is small and turns over fast, so the default would collect constantly.
@@ -49,13 +52,21 @@ func runCluster(args []string, s Streams) int {
 
 	interrupted, stop := signal.NotifyContext(context.Background(), stopSignals()...)
 	defer stop()
-	c := &liveCluster{options: o, streams: s, notices: newNotices(s.Err)}
-	defer c.notices.close()
+	n := newNotices(s.Err)
+	defer n.close()
+	if o.report {
+		return runTrials(interrupted, o, s, n)
+	}
+	c := &liveCluster{options: o, streams: s, notices: n}
 	if err := c.open(interrupted); err != nil {
 		return failure("cluster", err, s)
 	}
 	c.greet()
+	return c.serve(interrupted)
+}
 
+// serve runs a cluster that is open to its end, and returns the exit code.
+func (c *liveCluster) serve(interrupted context.Context) int {
 	// The simulation has one thread. A second one for the network would mostly add wakeups: 15% more CPU time.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(clusterGarbage))
@@ -63,6 +74,7 @@ func runCluster(args []string, s Streams) int {
 	err = errors.Join(err, c.saveRecording())
 	if err != nil {
 		c.notices.add("etcdscope cluster: " + err.Error())
+		c.hasBroken = true
 	}
 	if code == ok && (err != nil || c.scriptFailed.Load()) {
 		return bad
@@ -73,6 +85,7 @@ func runCluster(args []string, s Streams) int {
 func (c *liveCluster) open(ctx context.Context) (err error) {
 	o := c.options
 	options := live.Options{Config: o.config, Host: o.host, Port: o.port, Token: o.token, Notify: c.notices.add}
+	options.Collects = o.report || o.length > 0
 	if o.open {
 		files, err := siteFiles(ctx, o.site, c.streams)
 		if err != nil {
@@ -89,8 +102,9 @@ func (c *liveCluster) open(ctx context.Context) (err error) {
 		c.file = &lazyFile{name: o.record}
 		record = c.file
 	}
-	if o.record != "" || o.open {
-		c.log = realtime.NewLog(record, o.open, recording.BytesMax)
+	keeps := o.open || o.savesFailure() && record == nil
+	if record != nil || keeps {
+		c.log = realtime.NewLog(record, keeps, recording.BytesMax)
 		options.Log = c.log
 	}
 
@@ -155,18 +169,24 @@ func (c *liveCluster) run(interrupted context.Context) (code int, err error) {
 	stopped := make(chan error, 1)
 	go func() { stopped <- c.instance.Run(running) }()
 	scriptEnded := c.startScript()
+	c.trial = c.startTrial()
 
 	if len(c.options.program) > 0 {
 		code, err = c.runProgram(interrupted, stopped)
 	} else {
-		go c.readTerminal(running, stop)
+		go c.readTerminal(running, func() {
+			c.trial.conclude()
+			stop()
+		})
 		select {
 		case <-interrupted.Done():
+		case <-c.trial.timeUp:
 		case failure := <-stopped:
 			stopped <- failure
 		}
 	}
 
+	c.trial.conclude()
 	stop()
 	err = errors.Join(err, <-stopped)
 	<-scriptEnded

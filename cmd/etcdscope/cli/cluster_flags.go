@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -24,10 +25,18 @@ type clusterOptions struct {
 	token, site, record string
 	scriptFile          string
 
+	chaos          bool
+	runs           int
+	length         time.Duration // of --for
+	report, strict bool
+	reportFile     string
+
 	config  config.Config
 	script  []script.Statement
 	program []string
 }
+
+const defaultPort = 2379
 
 // tokenMin keeps a token from being guessed.
 const tokenMin = 8
@@ -36,8 +45,14 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 	o := clusterOptions{host: netip.AddrFrom4([4]byte{127, 0, 0, 1})}
 	f := flags("cluster", s)
 	f.SetOutput(io.Discard) // The caller reports errors.
-	f.IntVar(&o.port, "port", 2379, "the first member's `PORT`; 0 picks free ports")
+	f.IntVar(&o.port, "port", defaultPort, "the first member's `PORT`; 0 picks free ports")
 	f.StringVar(&o.scriptFile, "script", "", "run the script in `FILE` in real time")
+	f.BoolVar(&o.chaos, "chaos", false, "inject faults that the seed setting chooses, and report on the program")
+	f.IntVar(&o.runs, "runs", 1, "try `N` seeds, and stop at the first failure")
+	f.DurationVar(&o.length, "for", 0, "stop the program this `TIME` after its first request, such as 30s")
+	f.BoolVar(&o.report, "report", false, "report on the program without --chaos too")
+	f.StringVar(&o.reportFile, "report-json", "", "also save the report to `FILE` as JSON")
+	f.BoolVar(&o.strict, "strict", false, "exit with 1 if the report has a suspicion")
 	f.BoolVar(&o.open, "open", false, "show the cluster in your browser")
 	f.StringVar(&o.record, "record", "", "save the run to `FILE`, with the programs' data")
 	f.StringVar(&o.token, "token", "", "the `TEXT` that control requests need (default random)")
@@ -68,13 +83,36 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 	case dashes >= 0 && len(o.program) == 0:
 		return nil, errors.New("a command must follow --")
 	}
-	if err := o.configure(settings, s); err != nil {
+	if err := cmp.Or(o.checkChaos(), o.configure(settings, s)); err != nil {
 		return nil, err
 	}
+	o.report = o.report || o.chaos || o.strict || o.reportFile != "" || o.runs > 1
 	if len(o.program) > 0 {
 		_, err = exec.LookPath(o.program[0])
 	}
 	return &o, err
+}
+
+func (o *clusterOptions) checkChaos() error {
+	const longest = 12 * time.Hour
+	switch {
+	case o.length < 0 || o.length > longest || o.length != 0 && o.length < time.Second:
+		return errors.New("--for must be from 1s to 12h")
+	case o.chaos && o.scriptFile != "":
+		return errors.New("--chaos writes its own script, so it cannot be combined with --script. " +
+			"For a report on a script's faults, use --report")
+	case o.runs < 1:
+		return errors.New("--runs must be at least 1")
+	case o.runs == 1:
+		return nil
+	case !o.chaos && o.scriptFile == "":
+		return errors.New("--runs needs --chaos or --script")
+	case len(o.program) == 0:
+		return errors.New("--runs needs a command to run, after --")
+	case o.open || o.record != "":
+		return errors.New("--open and --record follow a single run. With --runs, the run that fails is recorded anyway")
+	}
+	return nil
 }
 
 // settingAsFlag returns an error for the first setting that is written like one of etcd's flags, if there is one.

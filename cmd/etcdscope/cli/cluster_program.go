@@ -27,6 +27,12 @@ func stopSignals() []os.Signal {
 // childGrace is how long a signaled program's children may outlive it.
 const childGrace = 5 * time.Second
 
+// exitGrace is how long a program may take to exit at the end of --for. It is Kubernetes' default grace period.
+const exitGrace = 30 * time.Second
+
+// signaled is what a shell adds to the number of the signal that has ended a program.
+const signaled = 128
+
 // runProgram runs the command that follows "--", and returns its exit code as a shell would. If the cluster stops by
 // itself, the program is told to stop too.
 func (c *liveCluster) runProgram(interrupted context.Context, stopped chan error) (int, error) {
@@ -50,17 +56,32 @@ func (c *liveCluster) runProgram(interrupted context.Context, stopped chan error
 	exited := make(chan error, 1)
 	go func() { exited <- program.Wait() }()
 
+	timeUp := c.trial.timeUp
+	var overdue <-chan time.Time
 	for watched := stopped; ; {
 		select {
 		case err := <-exited:
+			c.trial.conclude()
 			if _, hasCode := errors.AsType[*exec.ExitError](err); hasCode {
 				err = nil
 			}
 			if tree.Finish(childGrace) > 0 {
 				c.notices.add(fmt.Sprintf("Killed the program's children that were still running %v after it.", childGrace))
 			}
-			return exitCode(program.ProcessState), err
+			code := exitCode(program.ProcessState)
+			if overdue != nil && code == signaled+int(syscall.SIGTERM) { // It has only done as it was told.
+				code = ok
+			}
+			return code, err
+		case <-timeUp:
+			c.trial.conclude()
+			timeUp, overdue = nil, time.After(exitGrace)
+			tree.Signal(syscall.SIGTERM)
+		case <-overdue:
+			c.notices.add(fmt.Sprintf("Killed the program, which was still running %v after SIGTERM.", exitGrace))
+			tree.Signal(os.Kill)
 		case s := <-signals:
+			c.trial.conclude()
 			if s != os.Interrupt || !isTerminal(c.streams.In) { // A terminal sends Ctrl+C to all of them itself.
 				tree.Signal(s)
 			}
@@ -73,7 +94,6 @@ func (c *liveCluster) runProgram(interrupted context.Context, stopped chan error
 }
 
 func exitCode(state *os.ProcessState) int {
-	const signaled = 128
 	if status, is := state.Sys().(syscall.WaitStatus); is && status.Signaled() {
 		return signaled + int(status.Signal())
 	}

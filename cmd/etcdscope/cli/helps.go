@@ -25,10 +25,12 @@ var helps = map[string]helptext.Command{
 		Operands: "[SETTING=VALUE...] [-- COMMAND]",
 		About: "Runs a simulated cluster in real time, with a port for each member. With a COMMAND, it runs that " +
 			"against the cluster and returns its exit code, or 1 if a line of the script fails or an expect " +
-			"is never reached.",
+			"is never reached. With --chaos, it injects faults by itself, and reports what they did to the " +
+			"program and what looks wrong.",
 		Note: "A script starts at once, so its faults can be over before go test has even compiled. Time them with " +
 			"run instead of at, and wait for the program's first request by beginning with:\n" + waitForProgram,
 		Examples: []string{"etcdscope cluster --open members=5",
+			"etcdscope cluster --chaos --runs 10 --for 30s -- ./my-service",
 			"etcdscope cluster --script faults.etcd -- go test -count=1"},
 	},
 	"backup": {

@@ -15,5 +15,6 @@
 // going on meanwhile.
 //
 // Reading order: swarm.go, case.go, generate.go, draws.go, mix.go, mixstore.go, mixclient.go, invalid_calls.go,
-// triggered.go, triggeredclient.go, disaster.go, quota.go, kubernetes.go, judge.go, minimise.go.
+// triggered.go, triggeredclient.go, disaster.go, quota.go, kubernetes.go, judge.go, minimise.go,
+// faults.go.
 package swarm

@@ -14,6 +14,9 @@ const overview = `  crash leader          kill the leader's process       restar
   split c1 | n1,n2,n3   cut off the programs on c1
   disk n1 stall         make fsync hang                 disk n1 ok    restore the disk
   latency all 50ms      slow every message down         repair        end every fault
+  reset c1              break c1's connections          auto-compact  compact the history
+  drop-next-answer c1   lose an answer                  expire-tokens end all logins
+  crash c1.member       kill the member that c1 is using
   run until leader      wait for an election            help crash    describe a command
 Any other command of a script works too. To list them, run: etcdscope help
 `

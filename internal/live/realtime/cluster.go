@@ -32,6 +32,9 @@ type Options struct {
 
 	// Notify is told of commands, elections and anything else that the user should know. It must not block.
 	Notify func(at sim.Time, text string)
+
+	// Started is shown the world once its members serve clients, before any program can connect. It may be nil.
+	Started func(*world.World)
 }
 
 // Cluster is a world that follows the wall clock. Its methods may be called from any goroutine, and wait for Run.
@@ -87,6 +90,9 @@ func New(o Options) (*Cluster, error) {
 	c.log.begin(o.Config)
 	c.elect()
 	c.marks = w.Observer().Timeline().Marks().Len()
+	if o.Started != nil {
+		o.Started(w)
+	}
 	return c, nil
 }
 
@@ -240,6 +246,13 @@ func (c *Cluster) post(task func()) {
 // Inspect calls a function that looks at the world, and waits for it. The function must not keep or change the world.
 func (c *Cluster) Inspect(look func(*world.World)) error {
 	return c.await(func() { look(c.world) })
+}
+
+// InspectLast is Inspect for a function that also wants to see the world of a cluster that has stopped.
+func (c *Cluster) InspectLast(look func(*world.World)) {
+	if c.Inspect(look) != nil {
+		look(c.world) // Nothing changes any more.
+	}
 }
 
 // await posts a task and waits for it. It returns ErrStopped if the task has not run.

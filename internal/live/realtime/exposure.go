@@ -1,6 +1,9 @@
 package realtime
 
-import "github.com/etcdscope/etcdscope/core/mark"
+import (
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/world"
+)
 
 // Exposure says whether real programs have met the run's faults. A test that met none has proved nothing about them.
 type Exposure struct {
@@ -32,8 +35,6 @@ func (e *Exposure) noteMark(kind mark.Kind) {
 
 // Exposure returns what has happened so far. It also works once the cluster has stopped.
 func (c *Cluster) Exposure() (seen Exposure) {
-	if c.await(func() { seen = c.exposure }) != nil {
-		return c.exposure // Nothing changes any more.
-	}
+	c.InspectLast(func(*world.World) { seen = c.exposure })
 	return seen
 }

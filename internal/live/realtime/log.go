@@ -39,6 +39,9 @@ func (l *Log) Close() (recording.End, error) {
 	return *l.end, l.file.Flush()
 }
 
+// Text returns a log that is kept. The cluster must have stopped.
+func (l *Log) Text() []byte { return l.text }
+
 func (l *Log) isOpen() bool { return l != nil && l.end == nil }
 
 func (l *Log) begin(cfg config.Config) {
@@ -102,9 +105,7 @@ func (c *Cluster) Feed(offset int) (text []byte, next int, err error) {
 			now = recording.NowLine(max(w.Now()-1, 0)) // Later commands may still have the present time.
 		}
 	}
-	if c.Inspect(look) != nil {
-		look(c.world) // Nothing changes any more.
-	}
+	c.InspectLast(look)
 	if offset < 0 || offset > len(all) {
 		return nil, 0, fmt.Errorf("the recording has no offset %d", offset)
 	}

@@ -25,6 +25,7 @@
 //	why         the explanations on Why cards
 //	raftcard    what a member checks when a Raft message arrives
 //	commentary  the first screen's sentences, for someone who has never heard of Raft
+//	report      what faults did to real programs, and what those seem to have got wrong
 //
 // Three more supply words to the whole front end, and make no claims:
 //

@@ -35,6 +35,8 @@ type moment struct {
 	*world.World
 	auditor *Auditor
 	tried   map[string]error
+
+	revisions []revision // nil until they are needed
 }
 
 // New returns the auditor of a run.
