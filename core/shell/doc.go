@@ -16,6 +16,10 @@
 //
 // The package does not know what etcdctl does with its arguments (core/script) or what it prints (core/ctl).
 //
+// A few rare cases differ from the real tools. tail -1 accepts several files, and a printf format may end in %. A sed
+// range does not begin if its first line was deleted. du counts a file twice if two of its arguments contain it, and
+// journalctl -u kubelet ignores -o.
+//
 // Reading order: syntax.go, line.go, scan.go, read.go, word.go, brace.go and flow.go (the grammar; flow.go has loops
 // and if whole), notation.go and prose.go (what people paste beside it), check.go, refuse.go and unsimulated.go
 // (what is refused), outline.go;

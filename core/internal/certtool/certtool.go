@@ -3,6 +3,9 @@
 //
 // A program is a function of its arguments and its machine. It returns the files to write, so one that is refused has
 // changed nothing.
+//
+// Two errors differ from the real ones. openssl omits its help hint after an option without a value, and cfssl reports
+// a JSON field of the wrong type later, and may name it differently.
 package certtool
 
 import (
