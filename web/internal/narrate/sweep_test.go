@@ -88,10 +88,10 @@ func glob(t *testing.T, pattern string) []string {
 }
 
 // regressionScripts are those of test/scripts that lead to a rare sentence.
-const regressionScripts = `authentication bootstrap-own-names canceled-writes defrag disaster-corrupt
+const regressionScripts = `authentication bootstrap-own-names canceled-writes client-faults defrag disaster-corrupt
 	disaster-corrupt-start disaster-restore disks elect endpoints expired-peer-certificate keep-alive
 	keep-alive-stalled-leader kube-create kube-early-progress kube-no-bookmarks latency lease-leader-change lock quota
-	raft-preset single-messages snapshot`
+	raft-preset single-messages snapshot stop-with-open-watch token-after-crash`
 
 // The seeds are fixed, so that whether a sentence comes up does not depend on $SEED. A sentence that is too rare for
 // these runs needs a script in testdata.
@@ -128,6 +128,9 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 		[]world.Timed{{At: sim.Second, Command: script.Restart{Member: "n1"}}},
 		2 * sim.Second})
 
+	for _, c := range reportTrials(t) {
+		h.auditReport(c)
+	}
 	for _, visit := range visits {
 		h.auditVisit(strings.Split(visit, ","))
 	}
@@ -190,6 +193,7 @@ func TestOneRun(t *testing.T) {
 		path = "../../../internal/headless/recording/testdata/v1.rec"
 	}
 	h := newHearing(t)
+	h.auditReport(readTrial(t, path))
 	h.audit(readTrial(t, path))
 	if h.evaluated == 0 {
 		t.Error("nothing was said")
