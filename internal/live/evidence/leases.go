@@ -22,9 +22,9 @@ type leases struct {
 	expired map[string]expiry
 	streams map[uint64]script.RPC // the keep-alive streams that are open
 
-	// created has when each client last created a leased key in each directory. Many programs put the lease's ID into
-	// the key, so they register again under another one.
-	created map[directory]sim.Time
+	// created has the leased key that each client has last created in each directory. Many programs put the lease's ID
+	// into the key, so they register again under another one.
+	created map[directory]registration
 }
 
 type lease struct {
@@ -60,7 +60,7 @@ func newLeases() leases {
 		keys:    map[string]registration{},
 		expired: map[string]expiry{},
 		streams: map[uint64]script.RPC{},
-		created: map[directory]sim.Time{},
+		created: map[directory]registration{},
 	}
 }
 
@@ -127,14 +127,14 @@ func (l *leases) onChange(c Change, stored mvcc.Change, isLoss bool) {
 	case known != nil && len(l.keys) < maxEntries:
 		l.keys[c.Key] = registration{lease: known, isRewritten: wasLeased, writtenAt: c.At}
 		if stored.Created() {
-			l.noteCreation(directory{known.owner, parent(c.Key)}, c.At)
+			l.noteCreation(directory{known.owner, parent(c.Key)}, l.keys[c.Key])
 		}
 	}
 }
 
-func (l *leases) noteCreation(in directory, at sim.Time) {
+func (l *leases) noteCreation(in directory, r registration) {
 	if _, has := l.created[in]; has || len(l.created) < maxEntries {
-		l.created[in] = at
+		l.created[in] = r
 	}
 }
 
@@ -143,7 +143,8 @@ func (r registration) isKept() bool { return r.lease.isRenewed || r.isRewritten 
 func (l *leases) losses(faults *faults) (list []loss) {
 	for key, e := range l.expired {
 		lastSign := max(e.lease.renewedAt, e.writtenAt)
-		isReplaced := l.created[directory{e.lease.owner, parent(key)}] > lastSign
+		sibling := l.created[directory{e.lease.owner, parent(key)}]
+		isReplaced := sibling.lease != e.lease && sibling.writtenAt > lastSign
 		if isReplaced || !faults.overlaps(lastSign, e.deletion.At) {
 			continue
 		}

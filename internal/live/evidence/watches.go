@@ -46,6 +46,10 @@ type brokenWatch struct {
 	Suspicion
 	request watch.Request
 	next    int64
+
+	// twinnedAt is when another watch on the same keys was reopened, or 0. This one may follow, or the program may now
+	// make do with one.
+	twinnedAt sim.Time
 }
 
 const (
@@ -110,7 +114,7 @@ func (c *Collector) onWatchEnded(r *journal.Record, w *openWatch) {
 		return
 	}
 	s := Suspicion{Client: r.Where, At: r.At, Key: w.Request.Key, End: w.Request.End, Record: r.Seq, Error: err}
-	c.watches.broken = append(c.watches.broken, brokenWatch{s, w.Request, w.next})
+	c.watches.broken = append(c.watches.broken, brokenWatch{Suspicion: s, request: w.Request, next: w.next})
 }
 
 // isQueueing reports whether a watch belongs to a lock or an election, whose library looks after it.
@@ -126,6 +130,9 @@ func (c *Collector) succeed(by sim.Host, w *openWatch) {
 	var waiting []brokenWatch
 	for i, b := range c.watches.broken {
 		own := keyRange{b.Key, b.End}
+		if b.Client == by && own == keys {
+			b.twinnedAt = w.Since
+		}
 		if i != twin && (b.Client != by || own == keys || !keys.contains(own)) {
 			waiting = append(waiting, b)
 			continue
@@ -161,6 +168,9 @@ func (ws *watches) twinOf(by sim.Host, keys keyRange, start int64) int {
 
 func (c *Collector) reviewWatches(w *world.World) {
 	c.reviewGaps(w.Now())
+	c.watches.broken = slices.DeleteFunc(c.watches.broken, func(b brokenWatch) bool {
+		return b.twinnedAt != 0 && c.faults.quietSince(b.twinnedAt, w.Now()) >= relistWithin
+	})
 	if f := c.faults.latest(); f != nil && !f.isRecovered {
 		byCreation := func(a, b watchID) int { return cmp.Compare(c.watches.open[a].created, c.watches.open[b].created) }
 		for _, id := range slices.SortedFunc(maps.Keys(c.watches.open), byCreation) {
@@ -245,7 +255,7 @@ func (ws *watches) losses(now sim.Time, h *history) (list []loss) {
 		s.Missed = h.unread(s.Client, &b.request, b.next, math.MaxInt64)
 
 		// A program that has gone over to polling has not read the latest changes yet.
-		if len(s.Missed) > 0 && now-s.Missed[0].At >= relistWithin {
+		if b.twinnedAt == 0 && len(s.Missed) > 0 && now-s.Missed[0].At >= relistWithin {
 			list = append(list, loss{s, Recovery})
 		}
 	}

@@ -134,6 +134,11 @@ var brokenWatches = []Case{
 		r.C1.Watch(settings, r.Revision()+1)
 		r.C1.Watch(settings, r.Revision())
 	}},
+	{"one watch takes the place of two", "", func(r *Run) {
+		r.C1.Watch(settings, 0)
+		r.C1.Watch(settings, 0)
+		r.C1.Watch(settings, r.breakWatch())
+	}},
 	{"the program polls instead", "", func(r *Run) {
 		r.C1.Watch(settings, 0)
 		r.breakWatch()

@@ -76,8 +76,8 @@ func (s suspicion) missed() claim.Missed {
 func (s suspicion) harm() say.Sentence {
 	first, n := s.Missed[0], len(s.Missed)
 	return say.Plural(claim.All{s.missed(), changed(first)}, n,
-		"It neither received nor read %v change, to %s at revision %d.",
-		"It neither received nor read at least %v changes, starting with %s at revision %d.",
+		"The watch missed %v change that the program did not read either: %s, at revision %d.",
+		"The watch missed at least %v changes that the program did not read either, starting with %s at revision %d.",
 		say.Count(n), readings.Key(first.Key), first.Revision)
 }
 
