@@ -49,7 +49,14 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 	f.StringVar(&o.scriptFile, "script", "", "run the script in `FILE` in real time")
 	f.BoolVar(&o.chaos, "chaos", false, "inject faults that the seed setting chooses, and report on the program")
 	f.IntVar(&o.runs, "runs", 1, "try `N` seeds, and stop at the first failure")
-	f.DurationVar(&o.length, "for", 0, "stop the program this `TIME` after its first request, such as 30s")
+	f.Func("for", "stop the program this `TIME` after its first request, such as 30s", func(text string) (err error) {
+		const longest = 12 * time.Hour
+		o.length, err = time.ParseDuration(text)
+		if err != nil || o.length < time.Second || o.length > longest {
+			return errors.New("use a time from 1s to 12h, such as 30s")
+		}
+		return nil
+	})
 	f.BoolVar(&o.report, "report", false, "report on the program without --chaos too")
 	f.StringVar(&o.reportFile, "report-json", "", "also save the report to `FILE` as JSON")
 	f.BoolVar(&o.strict, "strict", false, "exit with 1 if the report has a suspicion")
@@ -94,10 +101,7 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 }
 
 func (o *clusterOptions) checkChaos() error {
-	const longest = 12 * time.Hour
 	switch {
-	case o.length < 0 || o.length > longest || o.length != 0 && o.length < time.Second:
-		return errors.New("--for must be from 1s to 12h")
 	case o.chaos && o.scriptFile != "":
 		return errors.New("--chaos writes its own script, so it cannot be combined with --script. " +
 			"For a report on a script's faults, use --report")

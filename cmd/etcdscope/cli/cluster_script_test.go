@@ -3,34 +3,52 @@
 package cli
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 )
 
-// programThat returns a command that takes some steps. Each is "put", or a script for the control URL.
+// programThat returns a command that takes some steps. Each is a script for the control URL, or one of takeStep's puts.
 func programThat(steps ...string) []string {
-	return append([]string{"--", os.Args[0], "-test.run=^TestAsAProgram$", "--"}, steps...)
+	self, _ := filepath.Abs(os.Args[0]) // A test may change its directory.
+	return append([]string{"--", self, "-test.run=^TestAsAProgram$", "--"}, steps...)
 }
 
 // TestAsAProgram is that command. In an ordinary run of the tests, it has no steps.
 func TestAsAProgram(t *testing.T) {
-	member, _, _ := strings.Cut(os.Getenv("ETCDCTL_ENDPOINTS"), ",")
 	for _, step := range flag.Args() {
-		url, body := os.Getenv("ETCDSCOPE_CONTROL"), step
-		if step == "put" {
-			url, body = member+"/v3/kv/put", `{"key": "aW1hZ2U=", "value": "djE="}`
-		}
-		err := post(url, body)
-		if err != nil {
+		if err := takeStep(step); err != nil {
 			t.Fatalf("%s: %v", step, err)
 		}
 	}
+}
+
+func takeStep(step string) error {
+	put := func(variable, value string) error {
+		member, _, _ := strings.Cut(os.Getenv(variable), ",")
+		return post(member+"/v3/kv/put", `{"key": "aW1hZ2U=", "value": "`+value+`"}`)
+	}
+	switch step {
+	case "put":
+		return put("ETCDCTL_ENDPOINTS", "djE=")
+	case "put on c2":
+		return put("ETCDSCOPE_C2_ENDPOINTS", "djI=")
+	case "put in vain":
+		_ = takeStep("put")
+		return nil
+	case "put until it fails":
+		for takeStep("put") == nil {
+		}
+		return errors.New("it has")
+	}
+	return post(os.Getenv("ETCDSCOPE_CONTROL"), step)
 }
 
 func post(url, body string) error {
