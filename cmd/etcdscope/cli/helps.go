@@ -30,7 +30,7 @@ var helps = map[string]helptext.Command{
 		Note: "A script starts at once, so its faults can be over before go test has even compiled. Time them with " +
 			"run instead of at, and wait for the program's first request by beginning with:\n" + waitForProgram,
 		Examples: []string{"etcdscope cluster --open members=5",
-			"etcdscope cluster --chaos --runs 10 --for 30s -- ./my-service",
+			"etcdscope cluster --chaos --runs 10 --for 30s -- go run .",
 			"etcdscope cluster --script faults.etcd -- go test -count=1"},
 	},
 	"backup": {

@@ -9,6 +9,7 @@ import (
 	"testing/fstest"
 
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/testkit/fakeprogram"
 )
 
 func errorPages(t *testing.T) []*Page {
@@ -45,6 +46,17 @@ func TestDiagnoseLinksToSectionsThatExist(t *testing.T) {
 			if path.Base(p.Path) == chapter && !slices.Contains(p.anchors(), anchor) {
 				t.Errorf("%s has no anchor %q, to which Diagnose links", p.Source, anchor)
 			}
+		}
+	}
+}
+
+func TestSuspicionsLinkToSectionsThatExist(t *testing.T) {
+	for _, c := range fakeprogram.Cases {
+		_, link := c.Kind.Remedy()
+		file, anchor, _ := strings.Cut(link, "#")
+		hasIt := func(p *Page) bool { return "/"+p.Path == file && slices.Contains(p.anchors(), anchor) }
+		if !slices.ContainsFunc(realGuide(t).Pages, hasIt) {
+			t.Errorf("%s: the guide has no %s", c.Kind, link)
 		}
 	}
 }

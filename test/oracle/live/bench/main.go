@@ -29,6 +29,7 @@ var (
 	puts     = flag.Int("puts", 50_000, "puts in each round")
 	clients  = flag.Int("clients", 100, "clients, each of which has one put open at a time")
 	longPuts = flag.Int("long", 1_000_000, "puts while the memory is followed")
+	against  = flag.String("against", "", "another build of etcdscope to compare with instead of etcd")
 )
 
 const (
@@ -50,9 +51,9 @@ func main() {
 	etcdscope, err := live.Build("etcdscope")
 	check(err)
 
-	simulated := func(args ...string) starter {
+	simulated := func(program string, args ...string) starter {
 		return func() (cluster, []string) {
-			s, err := live.StartSimulated(etcdscope, args...)
+			s, err := live.StartSimulated(program, args...)
 			check(err)
 			return s, s.Endpoints
 		}
@@ -63,8 +64,12 @@ func main() {
 		return r, r.Endpoints
 	}
 
-	compare(simulated(), real)
-	followMemory(simulated("auto-compaction=periodic:5s"))
+	if *against != "" {
+		compare(simulated(etcdscope), simulated(*against), *against)
+		return
+	}
+	compare(simulated(etcdscope), real, "etcd")
+	followMemory(simulated(etcdscope, "auto-compaction=periodic:5s"))
 }
 
 func check(err error) {
@@ -81,14 +86,14 @@ type result struct {
 
 type load struct{ cpu, rate []float64 }
 
-func compare(simulated, real starter) {
+func compare(simulated, other starter, name string) {
 	var ours, theirs result
 	for range *rounds {
 		check(ours.measure(simulated))
-		check(theirs.measure(real))
+		check(theirs.measure(other))
 	}
 
-	fmt.Printf("Medians of %d rounds\n\n| | etcdscope cluster | etcd | Ratio |\n|---|---|---|---|\n", *rounds)
+	fmt.Printf("Medians of %d rounds\n\n| | etcdscope cluster | %s | Ratio |\n|---|---|---|---|\n", *rounds, name)
 	row := func(name string, ours, theirs []float64) {
 		fmt.Printf("| %s | %.0f | %.0f | %.2f |\n", name, median(ours), median(theirs), median(ours)/median(theirs))
 	}
