@@ -36,6 +36,7 @@ type liveCluster struct {
 	trial *trial
 
 	scriptFailed atomic.Bool
+	programCode  int
 	hasBroken    bool // through no fault of the program
 }
 
@@ -71,6 +72,7 @@ func (c *liveCluster) serve(interrupted context.Context) int {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(clusterGarbage))
 	code, err := c.run(interrupted)
+	c.programCode = code
 	err = errors.Join(err, c.saveRecording())
 	if err != nil {
 		c.notices.add("etcdscope cluster: " + err.Error())

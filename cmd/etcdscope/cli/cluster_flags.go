@@ -59,7 +59,7 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 	})
 	f.BoolVar(&o.report, "report", false, "report on the program without --chaos too")
 	f.StringVar(&o.reportFile, "report-json", "", "also save the report to `FILE` as JSON")
-	f.BoolVar(&o.strict, "strict", false, "exit with 1 if the report has a suspicion")
+	f.BoolVar(&o.strict, "strict", false, "exit with 1 on a suspicion, or if no fault affects the program")
 	f.BoolVar(&o.open, "open", false, "show the cluster in your browser")
 	f.StringVar(&o.record, "record", "", "save the run to `FILE`, with the programs' data")
 	f.StringVar(&o.token, "token", "", "the `TEXT` that control requests need (default random)")
@@ -105,6 +105,8 @@ func (o *clusterOptions) checkChaos() error {
 	case o.chaos && o.scriptFile != "":
 		return errors.New("--chaos writes its own script, so it cannot be combined with --script. " +
 			"For a report on a script's faults, use --report")
+	case o.reportFile == "-":
+		return errors.New("--report-json needs a file, because standard output belongs to the program")
 	case o.runs < 1:
 		return errors.New("--runs must be at least 1")
 	case o.runs == 1:

@@ -29,17 +29,12 @@ func (c *liveCluster) printReport(r *runReport) {
 	w := reportWriter{&b}
 	defer func() { _, _ = c.notices.Write([]byte(b.String())) }()
 
-	isUneventful := !r.HasFailed && len(r.Suspicions) == 0 && r.IsTouched
-	if c.options.runs > 1 && isUneventful {
-		w.paragraph("", fmt.Sprintf("Seed %d: nothing looks wrong. %s", r.Seed, r.Summary))
-		return
-	}
-
 	w.line("")
 	w.paragraph("", fmt.Sprintf("Seed %d: %s %s", r.Seed, outcomeOf(r), r.Summary))
 	w.faults(r)
 	w.suspicions(r.Suspicions)
 	w.undecided(r.Undecided)
+	w.untested(r.Untested)
 	for _, hint := range c.hints(r) {
 		w.line("")
 		w.paragraph("", hint)
@@ -48,16 +43,29 @@ func (c *liveCluster) printReport(r *runReport) {
 }
 
 func outcomeOf(r *runReport) string {
-	suspicions := api.Count(len(r.Suspicions), "suspicion")
+	var parts []string
+	if r.IsInterrupted {
+		parts = append(parts, "the run was interrupted")
+	}
+	if r.hasProgramFailed() {
+		parts = append(parts, fmt.Sprint("the program exited with code ", r.ExitCode))
+	}
+	if r.hasScriptFailed {
+		parts = append(parts, "the script failed")
+	}
+	if n := len(r.Suspicions); n == 1 {
+		parts = append(parts, "there is 1 suspicion")
+	} else if n > 1 {
+		parts = append(parts, fmt.Sprintf("there are %d suspicions", n))
+	}
+
 	switch {
-	case r.HasFailed && r.ExitCode != ok && len(r.Suspicions) > 0:
-		return fmt.Sprintf("the run failed with exit code %d, and raised %s.", r.ExitCode, suspicions)
-	case r.HasFailed && r.ExitCode != ok:
-		return fmt.Sprintf("the run failed with exit code %d.", r.ExitCode)
-	case len(r.Suspicions) > 0:
-		return "the run raised " + suspicions + "."
-	case len(r.Faults) == 0:
-		return "the program met no fault."
+	case parts != nil:
+		return strings.Join(parts, ", and ") + "."
+	case r.HasFailed:
+		return "the cluster stopped with an error."
+	case !r.IsTouched:
+		return "nothing was tested."
 	}
 	return "nothing looks wrong."
 }
@@ -84,7 +92,7 @@ func (w reportWriter) faults(r *runReport) {
 			when = fmt.Sprintf("At %.1f s", f.Start)
 		}
 		number := fmt.Sprintf("  %d. ", i+1)
-		w.paragraph(number, when+": "+f.Summary)
+		w.paragraph(number, when+": "+f.Summary+".")
 		for _, effect := range f.Effects {
 			w.paragraph(strings.Repeat(" ", len(number)), effect)
 		}
@@ -106,7 +114,7 @@ func (w reportWriter) suspicions(list []evidence.SuspicionReport) {
 			grounds += fmt.Sprintf(" This followed fault %d.", s.Fault)
 		}
 		if s.Count > 1 {
-			grounds += fmt.Sprintf(" %s has %d cases of this kind.", s.Client, s.Count)
+			grounds += fmt.Sprintf(" It happened %d times in all.", s.Count)
 		}
 		w.paragraph("  * ", s.Summary)
 		w.paragraph("    ", grounds)
@@ -126,6 +134,20 @@ func (w reportWriter) undecided(list []evidence.SuspicionReport) {
 	}
 }
 
+func (w reportWriter) untested(list []string) {
+	const most = 3
+	if len(list) == 0 {
+		return
+	}
+	w.line("")
+	w.line("Not tested")
+	for _, text := range list[:min(len(list), most)] {
+		w.paragraph("  * ", text)
+	}
+	w.paragraph("    ", "A watch can only miss changes if there are some. Have your command also start a writer, "+
+		"connected to $ETCDSCOPE_C2_ENDPOINTS.")
+}
+
 // hints say how to get more out of the next run.
 func (c *liveCluster) hints(r *runReport) (list []string) {
 	o := c.options
@@ -133,7 +155,8 @@ func (c *liveCluster) hints(r *runReport) (list []string) {
 	case r.Requests == 0 && len(o.program) > 0:
 		list = append(list, "Check that it connects to $ETCDCTL_ENDPOINTS. If it is go test, pass -count=1 so that it "+
 			"cannot report a cached result.")
-	case r.HasFailed && r.ExitCode != ok && !r.IsTouched:
+	case r.IsInterrupted:
+	case r.hasProgramFailed() && !r.IsTouched:
 		list = append(list, "It probably fails without faults too.")
 	case o.chaos && len(r.Faults) == 0 && r.Requests > 0:
 		list = append(list, "It ended before the first fault. Make it run for longer, or try more seeds with --runs.")
@@ -151,7 +174,7 @@ func (c *liveCluster) hints(r *runReport) (list []string) {
 func (c *liveCluster) printReplay(w reportWriter, r *runReport) {
 	if r.ScriptFile != "" {
 		w.line("")
-		w.line("These faults probably led to it. They are saved in " + r.ScriptFile + ":")
+		w.line("The faults that are most likely to blame are saved in " + r.ScriptFile + ":")
 		for line := range strings.Lines(r.script) {
 			w.line("    " + strings.TrimSuffix(line, "\n"))
 		}
@@ -187,26 +210,21 @@ func (c *liveCluster) replayCommand(r *runReport) string {
 	return strings.Join(words, " ")
 }
 
-func printTally(n *notices, runs []runReport) {
-	untouched := 0
-	for i := range runs {
-		if !runs[i].IsTouched {
-			untouched++
-		}
-	}
-
-	tally := "After " + api.Count(len(runs), "run")
-	switch suspect := countSuspect(runs); {
-	case len(runs) == 0:
+func printTally(n *notices, runs []runReport, planned int) {
+	if len(runs) == 0 {
 		return
-	case runs[len(runs)-1].HasFailed:
-		tally += fmt.Sprintf(", the one with seed %d has failed.", runs[len(runs)-1].Seed)
+	}
+	last := &runs[len(runs)-1]
+	tally := "All " + api.Count(len(runs), "run") + " passed."
+	switch suspect := countSuspect(runs); {
+	case last.HasFailed:
+		tally = fmt.Sprintf("Run %d (seed %d) failed.", len(runs), last.Seed)
+	case last.IsInterrupted:
+		tally = fmt.Sprintf("Interrupted during run %d of %d.", len(runs), planned)
+	case !slices.ContainsFunc(runs, func(r runReport) bool { return r.IsTouched }):
+		tally = "No fault affected any request, so nothing was tested."
 	case suspect > 0:
-		tally += fmt.Sprintf(", none has failed, but %d raised suspicions.", suspect)
-	case untouched == len(runs):
-		tally += ", no fault has touched any request, so nothing has been tested."
-	default:
-		tally += ", none has failed or raised a suspicion."
+		tally = fmt.Sprintf("No run failed, but %d of %d raised suspicions.", suspect, len(runs))
 	}
 	n.add("\n" + tally)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/internal/live/evidence"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -13,17 +14,22 @@ import (
 
 // runReport is the outcome of one run. Its JSON form is a public format, so fields may only be added.
 type runReport struct {
-	Seed      uint64 `json:"seed"`
-	ExitCode  int    `json:"exit_code"` // the program's
-	HasFailed bool   `json:"failed"`
+	Seed          uint64 `json:"seed"`
+	ExitCode      int    `json:"exit_code"` // the program's
+	HasFailed     bool   `json:"failed"`    // for that or another reason, such as a suspicion under --strict
+	IsInterrupted bool   `json:"interrupted"`
 	evidence.Report
 
-	// These are files, and empty unless the run was the first to fail or to raise a suspicion.
+	// These are files, and empty unless the run has failed, or was the first to raise a kind of suspicion.
 	ScriptFile    string `json:"script,omitempty"`
 	RecordingFile string `json:"recording,omitempty"`
 
-	script string
+	script          string
+	hasScriptFailed bool
 }
+
+// hasProgramFailed leaves out an exit code that is only the program's response to an interruption.
+func (r *runReport) hasProgramFailed() bool { return r.ExitCode != ok && !r.IsInterrupted }
 
 // savesFailure reports whether a run that goes wrong is saved without the user having asked.
 func (o *clusterOptions) savesFailure() bool { return o.chaos || o.runs > 1 }
@@ -49,14 +55,13 @@ func runTrials(interrupted context.Context, o *clusterOptions, s Streams, n *not
 		c.announce(i)
 
 		code = c.serve(interrupted)
-		r := c.report(code, interrupted.Err() != nil)
+		r := c.report(interrupted.Err() != nil)
 		if r.HasFailed && code == ok {
 			code = bad
 		}
 
 		var err error
-		isFirstSuspect := len(r.Suspicions) > 0 && countSuspect(runs) == 0
-		if o.savesFailure() && (r.HasFailed || isFirstSuspect) {
+		if o.savesFailure() && (r.HasFailed || hasNewSuspicion(&r, runs)) {
 			err = c.saveFailure(&r)
 		}
 		runs = append(runs, r)
@@ -71,17 +76,43 @@ func runTrials(interrupted context.Context, o *clusterOptions, s Streams, n *not
 	}
 
 	if o.runs > 1 {
-		printTally(n, runs)
+		printTally(n, runs, o.runs)
+	}
+	if code == ok && isInconclusive(o, runs) {
+		return bad
 	}
 	return code
 }
 
-func (c *liveCluster) report(code int, isInterrupted bool) runReport {
-	r := runReport{Seed: c.options.config.Seed, ExitCode: code, Report: still.Report(&c.trial.findings)}
-	hasExitedBadly := code != ok && !isInterrupted && !c.hasBroken
-	r.HasFailed = hasExitedBadly || c.options.strict && len(r.Suspicions) > 0
-	r.script = c.trial.injected.Script(c.options.config, &c.trial.findings, hasExitedBadly)
+// isInconclusive reports whether runs without a failure must still not count as a pass, as in CI. Ctrl+C is how a
+// single run without --for ends, so that is no reason.
+func isInconclusive(o *clusterOptions, runs []runReport) bool {
+	wasCutShort := len(runs) == 0 || runs[len(runs)-1].IsInterrupted
+	isTested := slices.ContainsFunc(runs, func(r runReport) bool { return r.IsTouched })
+	return wasCutShort && (o.runs > 1 || o.length > 0) || o.strict && !isTested
+}
+
+func (c *liveCluster) report(isInterrupted bool) runReport {
+	r := runReport{
+		Seed:            c.options.config.Seed,
+		ExitCode:        c.programCode,
+		IsInterrupted:   isInterrupted,
+		Report:          still.Report(&c.trial.findings),
+		hasScriptFailed: c.scriptFailed.Load(),
+	}
+	r.HasFailed = r.hasProgramFailed() || r.hasScriptFailed || c.hasBroken || c.options.strict && len(r.Suspicions) > 0
+	r.script = c.trial.injected.Script(c.options.config, &c.trial.findings, r.hasProgramFailed())
 	return r
+}
+
+func hasNewSuspicion(r *runReport, earlier []runReport) bool {
+	seen := map[evidence.Kind]bool{}
+	for i := range earlier {
+		for _, s := range earlier[i].Suspicions {
+			seen[s.Kind] = true
+		}
+	}
+	return slices.ContainsFunc(r.Suspicions, func(s evidence.SuspicionReport) bool { return !seen[s.Kind] })
 }
 
 func countSuspect(runs []runReport) (count int) {

@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/etcdscope/etcdscope/internal/live/evidence"
 )
 
 // reportsIn reads the file of --report-json.
@@ -39,7 +42,7 @@ func TestChaosStopsAtAFailureAndSavesWhatRepeatsIt(t *testing.T) {
 	if code != bad || len(runs) != 1 || runs[0].Seed != 4 || !runs[0].HasFailed || !runs[0].IsTouched {
 		t.Fatalf("exit code %d with %+v:\n%s", code, runs, stderr)
 	}
-	wantAll(t, stderr, "Seed 4: the run failed with exit code 1", "drop-next-answer c1 --write",
+	wantAll(t, stderr, "Seed 4: the program exited with code 1", "drop-next-answer c1 --write",
 		"1 failed write was applied anyway", "not deterministic", "--script etcdscope-seed-4.etcd", "etcdscope-seed-4.rec")
 
 	if code, output := runMain("import", runs[0].RecordingFile); code != ok {
@@ -50,7 +53,7 @@ func TestChaosStopsAtAFailureAndSavesWhatRepeatsIt(t *testing.T) {
 	if code != bad || contentsOf(t, runs[0].RecordingFile) != first {
 		t.Errorf("exit code %d, or the first recording was overwritten:\n%s", code, stderr)
 	}
-	wantAll(t, stderr, "with 1 member", "Lose the answer to c1's next write", "etcdscope-seed-4-2.rec")
+	wantAll(t, stderr, "with 1 member", "dropped answers to c1", "etcdscope-seed-4-2.rec")
 }
 
 func TestASuspicionChangesTheExitCodeOnlyWithStrict(t *testing.T) {
@@ -70,12 +73,43 @@ func TestASuspicionChangesTheExitCodeOnlyWithStrict(t *testing.T) {
 func TestTheReportSaysWhenNothingWasTested(t *testing.T) {
 	t.Chdir(t.TempDir())
 	_, _, stderr := runClusterWith(t, "", append([]string{"--report"}, programThat("put", "reset c2", "put")...)...)
-	wantAll(t, stderr, "No fault touched any of them")
+	wantAll(t, stderr, "nothing was tested", "No fault affected any request")
 
 	code, _, stderr := runClusterWith(t, "", append([]string{"--chaos", "--runs", "5"}, programThat()...)...)
-	wantAll(t, stderr, "made no request", "ETCDCTL_ENDPOINTS", "After 1 run, no fault has touched any request")
+	wantAll(t, stderr, "sent no requests", "ETCDCTL_ENDPOINTS", "so nothing was tested")
 	if files, _ := os.ReadDir("."); code != ok || len(files) > 0 {
 		t.Errorf("exit code %d, and it has left %v", code, files)
+	}
+	if code, _, stderr := runClusterWith(t, "", append([]string{"--chaos", "--strict"}, programThat()...)...); code != bad {
+		t.Errorf("with --strict, the exit code is %d:\n%s", code, stderr)
+	}
+}
+
+func TestAFailedScriptIsNotBlamedOnTheProgram(t *testing.T) {
+	args := []string{"--report", "--script", fileWith(t, "run until c2.acknowledged > 0 within 5m")}
+	code, _, stderr := runClusterWith(t, "", append(args, programThat("put")...)...)
+	if code != bad || strings.Contains(stderr, "program exited") || strings.Contains(stderr, "fails without faults") {
+		t.Errorf("exit code %d:\n%s", code, stderr)
+	}
+	wantAll(t, stderr, "Seed 1: the script failed.")
+}
+
+func TestAnInterruptedSearchIsNoPass(t *testing.T) {
+	passed := runReport{Report: evidence.Report{IsTouched: true}}
+	interrupted := runReport{Report: passed.Report, IsInterrupted: true}
+	for _, c := range []struct {
+		options clusterOptions
+		last    runReport
+		want    bool
+	}{
+		{clusterOptions{runs: 2}, passed, false},
+		{clusterOptions{runs: 2}, interrupted, true},
+		{clusterOptions{runs: 1, length: time.Minute}, interrupted, true},
+		{clusterOptions{runs: 1}, interrupted, false},
+	} {
+		if got := isInconclusive(&c.options, []runReport{c.last}); got != c.want {
+			t.Errorf("%d runs of %v, interrupted: %v; got %v", c.options.runs, c.options.length, c.last.IsInterrupted, got)
+		}
 	}
 }
 
@@ -95,6 +129,7 @@ func TestChaosFlagsThatCannotWork(t *testing.T) {
 		"--chaos --runs 2 --open -- true":      "follow a single run",
 		"--chaos --for 5ms":                    "from 1s to 12h",
 		"--chaos --for 30":                     "such as 30s",
+		"--report-json -":                      "needs a file",
 		"--chaos --seed 3":                     "seed=3",
 		"--report-json /no/such/place -- true": "/no/such/place",
 	} {

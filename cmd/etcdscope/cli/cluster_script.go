@@ -23,9 +23,9 @@ func (c *liveCluster) startScript() <-chan struct{} {
 			c.scriptFailed.Store(true)
 			c.notices.add(fmt.Sprintf("%s:%d:%d: %v", name, failure.Pos.Line, failure.Pos.Col, failure))
 			c.repairAfter(failure)
-		} else if err != nil && name != "" {
+		} else if err != nil && name != "" && !c.options.report { // A report lists the faults that did happen.
 			c.notices.add("Warning: the cluster stopped before " + name + " had finished, so some of its lines never ran. " +
-				"To make that a failure, end the script with an expect")
+				"To make that a failure, end the script with: run until leader")
 		}
 	}()
 	return ended

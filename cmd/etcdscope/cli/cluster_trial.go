@@ -26,7 +26,7 @@ type trial struct {
 // How long a program may take to make its first request, as while it is being compiled, before we say something, and
 // before --for stops it.
 const (
-	hintAfter   = 15 * time.Second
+	hintAfter   = 5 * time.Second
 	giveUpAfter = 5 * time.Minute
 )
 

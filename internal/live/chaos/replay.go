@@ -39,6 +39,7 @@ func (r *Run) Script(cfg config.Config, f *evidence.Findings, hasFailed bool) st
 }
 
 func (r *Run) suspects(f *evidence.Findings, hasFailed bool) (list []Episode) {
+	hasFailed = hasFailed && len(f.Suspicions) == 0 // A suspicion points at one fault, whereas a failure does not.
 	for _, e := range r.Episodes {
 		isOwn := func(fault evidence.Fault) bool { return fault.Begin <= e.At+e.lasts+sim.Second && fault.End >= e.At }
 		hasTouched := slices.ContainsFunc(f.Faults, func(fault evidence.Fault) bool {

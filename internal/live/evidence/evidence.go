@@ -213,6 +213,7 @@ func (c *Collector) onApplied(r *journal.Record, store *mvcc.Store) {
 		if by != nil {
 			change.By = by.client
 			by.changes = append(by.changes, change)
+			c.raise(c.retries.onUpdate(change, by)...)
 		}
 		isExpiry := stored.Deleted && etcd.OwnID(e.Request)
 
@@ -266,6 +267,10 @@ func (c *Collector) Findings(w *world.World) Findings {
 		} else {
 			f.Undecided = merged(f.Undecided, []Suspicion{loss.Suspicion})
 		}
+	}
+
+	if len(f.Faults) > 0 {
+		f.Idle = c.watches.idle(f.Faults[0].Begin, &c.history)
 	}
 
 	for _, list := range [][]Suspicion{f.Suspicions, f.Undecided} {

@@ -150,3 +150,15 @@ func TestUsage(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+func TestAWatchOnKeysThatNeverChangeIsUntested(t *testing.T) {
+	r := fakeprogram.Start(t)
+	r.C1.Watch("/flags/", 0)
+	r.C1.Watch("/config/", 0)
+	r.C2.Put("/flags/beta", "on")
+	r.Do("reset c2")
+	r.C2.Put("/config/image", "v2")
+	if idle := findings(r).Idle; len(idle) != 1 || idle[0].Key != "/flags/" {
+		t.Errorf("got %+v", idle)
+	}
+}

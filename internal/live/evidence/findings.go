@@ -16,6 +16,15 @@ type Findings struct {
 
 	// Undecided are losses that would be suspicious if they had lasted, but that the program had no time to make good.
 	Undecided []Suspicion
+
+	// Idle are watches whose keys have not changed since the first fault, so that no bug of theirs could show.
+	Idle []Watched
+}
+
+// Watched is a range of keys that a client has watched.
+type Watched struct {
+	Client   sim.Host
+	Key, End string
 }
 
 // IsTouched reports whether any fault has had an effect on a program.
@@ -88,7 +97,7 @@ type Suspicion struct {
 	// Of the others.
 	Lease  int64  // of a registration
 	Loss   Change // the expiry of the registration or the lock; AppliedTwice: the first attempt
-	Write  Change // the unguarded write; the second attempt, unless that has changed nothing
+	Write  Change // the unguarded write; the second attempt or, if that was refused, the update after it
 	Rival  Change // another's write to the same key, if there is one
 	Return uint64 // AppliedTwice: the record in which the first attempt has failed
 }

@@ -13,9 +13,10 @@ import (
 
 // history is the latest changes, whether or not they have been compacted, and what each client has read of them.
 type history struct {
-	revision int64
-	changes  []Change
-	reads    [sim.MaxClients]reads
+	revision    int64
+	changes     []Change
+	isTruncated bool
+	reads       [sim.MaxClients]reads
 }
 
 // reads has the latest revision at which a client has read each key or range.
@@ -64,6 +65,7 @@ func newHistory(w *world.World) (h history) {
 func (h *history) add(c Change) {
 	if len(h.changes) == 2*maxEntries {
 		h.changes = slices.Delete(h.changes, 0, maxEntries)
+		h.isTruncated = true
 	}
 	h.changes = append(h.changes, c)
 }

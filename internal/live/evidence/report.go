@@ -10,6 +10,7 @@ type Report struct {
 	Faults     []FaultReport     `json:"faults"`
 	Suspicions []SuspicionReport `json:"suspicions"`
 	Undecided  []SuspicionReport `json:"undecided"`
+	Untested   []string          `json:"untested"`
 }
 
 // FaultReport is a Fault in words.
@@ -49,12 +50,14 @@ func (k Kind) Remedy() (advice, guide string) {
 		return "Resume a watch from the revision after its last event. If that is compacted, list the keys again first.",
 			"/guide/watches.html#resuming-after-a-disconnect"
 	case StaleWatch:
-		return "Open the watch with require-leader (clientv3.WithRequireLeader), and reopen it when it fails.",
+		return "Open the watch with the gRPC metadata hasleader: true, and reopen it when it fails. In Go, that is " +
+				"clientv3.WithRequireLeader, and over HTTP the header Grpc-Metadata-Hasleader.",
 			"/guide/watches.html#quiet-watches"
 	case UnguardedWrite:
 		return "Write in a transaction that compares the create revision of the lock's key.",
 			"/guide/leases.html#fencing"
 	}
-	return "After an error, a write may have been applied. Give it a condition, and read the key if that fails.",
+	return "After an error, a write may have been applied. Make it conditional, store a request ID with it, and " +
+			"look for that ID before you try again.",
 		"/guide/failures.html#a-timeout-doesnt-mean-no"
 }

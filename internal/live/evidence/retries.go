@@ -3,6 +3,7 @@ package evidence
 import (
 	"hash/fnv"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -14,13 +15,35 @@ import (
 //
 // That is usually harmless, so it counts only in two cases. Either the second attempt has undone somebody else's write,
 // or it was a transaction whose comparison the first attempt had made false, and the program has believed that failure.
-// Only an identical request is recognized. A program that reads a counter again and adds to it looks just like one
-// that makes its next update, and has to check its own total.
+// It shows that belief by never reading the key, or by writing it again much sooner than it makes its next update.
+//
+// Only an identical request is recognized as a retry. A program that reads a counter again after an error and adds to
+// it looks just like one that makes its next update, and has to check its own total.
 type retries struct {
 	failed    map[uint64]*write // by digest
 	effective map[uint64]bool   // the digests of writes that have changed a key and were answered
 	contested map[string]*contest
 	refused   []Suspicion // transactions that were reported as failed, and that the program may still look into
+	paces     map[writer]*pace
+}
+
+type writer struct {
+	client sim.Host
+	key    string
+}
+
+// pace is how quickly a client's updates of a key follow each other.
+type pace struct {
+	answeredAt sim.Time // of the latest update, until the next one is applied
+	shortest   sim.Time // the time from an answer to the next request
+	samples    int
+	refused    *Suspicion // a retry that has been refused since the latest update
+}
+
+// isHasty reports whether a request that follows an answer comes too soon to be the next update.
+func (p *pace) isHasty(wait sim.Time) bool {
+	const fewestSamples = 3
+	return p.samples >= fewestSamples && wait < p.shortest/2
 }
 
 // contest is a key that has been changed by a write whose answer has not arrived.
@@ -34,7 +57,38 @@ type contest struct {
 const retryWindow = 30 * sim.Second
 
 func newRetries() retries {
-	return retries{failed: map[uint64]*write{}, effective: map[uint64]bool{}, contested: map[string]*contest{}}
+	return retries{
+		failed:    map[uint64]*write{},
+		effective: map[uint64]bool{},
+		contested: map[string]*contest{},
+		paces:     map[writer]*pace{},
+	}
+}
+
+func (rs *retries) paceOf(client sim.Host, key string) *pace {
+	p := rs.paces[writer{client, key}]
+	if p == nil {
+		p = &pace{shortest: math.MaxInt64}
+		if len(rs.paces) < maxEntries {
+			rs.paces[writer{client, key}] = p
+		}
+	}
+	return p
+}
+
+// onUpdate takes a change that a real program has made, and returns a suspicion if it redoes one.
+func (rs *retries) onUpdate(c Change, by *write) (found []Suspicion) {
+	p := rs.paceOf(by.client, c.Key)
+	if s := p.refused; s != nil && p.isHasty(by.calledAt-s.Until) {
+		s.Write = c
+		found = append(found, *s)
+	}
+	if p.answeredAt != 0 {
+		p.shortest = min(p.shortest, by.calledAt-p.answeredAt)
+		p.samples++
+	}
+	p.answeredAt, p.refused = 0, nil
+	return found
 }
 
 func (rs *retries) onCalled(w *write) {
@@ -63,6 +117,7 @@ func (rs *retries) onAnswered(now sim.Time, w *write, reply api.Body) {
 	// If the original has not been applied yet, it still may be.
 	first := w.original
 	for _, c := range w.changes {
+		rs.paceOf(w.client, c.Key).answeredAt = now
 		if k := rs.contested[c.Key]; k != nil && k.first == w && (first == nil || first.changes != nil) {
 			delete(rs.contested, c.Key)
 		}
@@ -74,6 +129,7 @@ func (rs *retries) onAnswered(now sim.Time, w *write, reply api.Body) {
 		s := Suspicion{Kind: AppliedTwice, Client: w.client, At: first.changes[0].At, Key: first.changes[0].Key}
 		s.Loss, s.Return, s.Until = first.changes[0], first.failure, now
 		rs.refused = append(rs.refused, s)
+		rs.paceOf(w.client, s.Key).refused = &s
 	}
 }
 

@@ -27,6 +27,7 @@ type watches struct {
 	broken       []brokenWatch
 	gaps         []Suspicion // that the program may still close by reading
 	staleEarlier []Suspicion // of watches that have caught up or ended since
+	watched      []Watched   // the first few ranges
 }
 
 type watchID struct {
@@ -88,6 +89,7 @@ func (c *Collector) onWatch(r *journal.Record) {
 		w = &openWatch{Watch: e.Watch, created: r.Seq, next: cmp.Or(e.Watch.Request.Start, e.Watch.Next)}
 		c.watches.open[id] = w
 		c.succeed(r.Where, w)
+		c.noteWatched(r.Where, w)
 	case e.Kind == client.WatchReceived && w != nil:
 		w.next = max(w.next, e.Watch.Next)
 	case e.Kind == client.WatchEnded:
@@ -257,6 +259,28 @@ func (ws *watches) losses(now sim.Time, h *history) (list []loss) {
 		// A program that has gone over to polling has not read the latest changes yet.
 		if b.twinnedAt == 0 && len(s.Missed) > 0 && now-s.Missed[0].At >= relistWithin {
 			list = append(list, loss{s, Recovery})
+		}
+	}
+	return list
+}
+
+func (c *Collector) noteWatched(by sim.Host, w *openWatch) {
+	const maxWatched = 20
+	keys := Watched{by, w.Request.Key, w.Request.End}
+	if len(c.watches.watched) < maxWatched && !slices.Contains(c.watches.watched, keys) && !c.isQueueing(by, w) {
+		c.watches.watched = append(c.watches.watched, keys)
+	}
+}
+
+// idle returns the watched ranges in which nothing has changed since an instant.
+func (ws *watches) idle(since sim.Time, h *history) (list []Watched) {
+	if h.isTruncated {
+		return nil
+	}
+	for _, w := range ws.watched {
+		isAmong := func(c Change) bool { return c.At >= since && keyRange{w.Key, w.End}.has(c.Key) }
+		if !slices.ContainsFunc(h.changes, isAmong) {
+			list = append(list, w)
 		}
 	}
 	return list

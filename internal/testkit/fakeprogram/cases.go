@@ -1,6 +1,7 @@
 package fakeprogram
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -254,6 +255,30 @@ var (
 	create = lockservice.IfOwned("/jobs/7", 0, api.Put{Key: "/jobs/7", Value: "web-1"})
 )
 
+// retryIncrement adds to a counter once a second. It retries one that has lost its answer, reads the counter, and
+// adds to it again after a pause.
+func (r *Run) retryIncrement(pause sim.Time) {
+	const key = "/invoices/last"
+	r.C1.Put(key, "0")
+	increment := func() api.Txn {
+		isUnchanged := api.Compare{Target: api.CompareMod, Key: key, Number: r.Revision()}
+		next := api.Put{Key: key, Value: fmt.Sprint(r.Revision())}
+		return api.Txn{Compare: []api.Compare{isUnchanged}, Success: []api.Call{next}}
+	}
+	for range 3 {
+		r.Wait(sim.Second)
+		r.C1.Call(increment())
+	}
+
+	r.Wait(sim.Second)
+	unlucky := increment()
+	r.loseAnswer(unlucky)
+	r.C1.Call(unlucky)
+	r.C1.Get(key)
+	r.Wait(pause)
+	r.C1.Call(increment())
+}
+
 var retries = []Case{
 	{"a retry undoes another write", evidence.AppliedTwice, func(r *Run) {
 		r.loseAnswer(update)
@@ -272,6 +297,12 @@ var retries = []Case{
 	{"a retry's failure is believed", evidence.AppliedTwice, func(r *Run) {
 		r.loseAnswer(create)
 		r.C1.Call(create)
+	}},
+	{"an increment is made again when its retry has failed", evidence.AppliedTwice, func(r *Run) {
+		r.retryIncrement(0)
+	}},
+	{"the next increment comes at the usual time", "", func(r *Run) {
+		r.retryIncrement(sim.Second)
 	}},
 	{"the program looks at why its retry has failed", "", func(r *Run) {
 		r.loseAnswer(create)

@@ -66,7 +66,10 @@ func reportTrials(t *testing.T) (all []trial) {
 	r.Wait(sim.Second)
 	r.Do("resume n2")
 	r.Wait(sim.Second)
-	return append(all, trialOf("a slow request", r))
+	all = append(all, trialOf("a slow request", r))
+
+	r.Do("stop n3", "crash n2", "split n1 | n2 | n3", "cut n1 > c2", "drift n1 +10%")
+	return append(all, trialOf("other faults", r), readTrial(t, "../../../test/scripts/token-after-crash.etcd"))
 }
 
 // randomPrograms do whatever comes to mind on a few keys, so that they seem to have every bug.

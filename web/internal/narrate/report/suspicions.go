@@ -34,10 +34,14 @@ func (s suspicion) line() say.Line {
 
 // keys returns the key or the range that the suspicion is about. Unlike the page, a terminal has room for all of it.
 func (s suspicion) keys() string {
-	if s.Key == mvcc.FromKey && s.End == mvcc.FromKey {
+	return keysOf(s.Key, s.End)
+}
+
+func keysOf(key, end string) string {
+	if key == mvcc.FromKey && end == mvcc.FromKey {
 		return tr.T("every key")
 	}
-	return readings.Key(s.Key)
+	return readings.Key(key)
 }
 
 func changed(c evidence.Change) claim.Changed {
@@ -61,7 +65,7 @@ func (s suspicion) lostRegistration() say.Line {
 	return say.That(claim.All{owned, expired(s.Loss), gone}, "%v lost the key %s, and never wrote it again.", s.Client,
 		s.keys()).Bad().
 		With(say.That(expired(s.Loss), "Its lease expired at %v.", say.Clock(s.Loss.At))).
-		With(say.That(claim.All{ran, gone}, "The program ran on for %v without it.", span))
+		With(say.That(claim.All{ran, gone}, "The program kept running for %v without it.", span))
 }
 
 func (s suspicion) missed() claim.Missed {
@@ -76,14 +80,14 @@ func (s suspicion) missed() claim.Missed {
 func (s suspicion) harm() say.Sentence {
 	first, n := s.Missed[0], len(s.Missed)
 	return say.Plural(claim.All{s.missed(), changed(first)}, n,
-		"The watch missed %v change that the program did not read either: %s, at revision %d.",
-		"The watch missed at least %v changes that the program did not read either, starting with %s at revision %d.",
+		"It missed %v change: %s, at revision %d. The program did not read that key either.",
+		"It missed at least %v changes, starting with %s at revision %d. The program did not read those keys either.",
 		say.Count(n), readings.Key(first.Key), first.Revision)
 }
 
 func (s suspicion) ending() say.Sentence {
 	ended := claim.Failures{Client: s.Client, Records: []uint64{s.Record}, Error: s.Error}
-	return say.That(ended, "The watch ended with “%s”.", errorText(s.Error))
+	return say.That(ended, "The watch ended with an error (%s).", errorText(s.Error))
 }
 
 func (s suspicion) lostWatch() say.Line {
@@ -96,8 +100,8 @@ func (s suspicion) watchGap() say.Line {
 	reopened := claim.Rewatched{Record: s.Record, Revision: s.Resumed}
 	return say.That(claim.All{s.missed(), reopened}, "%v reopened its watch on %s with a gap.", s.Client, s.keys()).Bad().
 		With(s.ending()).
-		With(say.That(reopened, "The program opened the next one at revision %d.", s.Resumed)).
-		With(s.harm())
+		With(s.harm()).
+		With(say.That(reopened, "The new watch began at revision %d.", s.Resumed))
 }
 
 func (s suspicion) staleWatch() say.Line {
@@ -105,7 +109,7 @@ func (s suspicion) staleWatch() say.Line {
 	waited, span := lasted(s.At, s.Until)
 	return say.That(stranded, "%v's watch on %s stayed on %v while that member was cut off.", s.Client, s.keys(),
 		s.Member).Bad().
-		With(say.That(claim.All{stranded, waited}, "The program was out of date for %v, and got no error.", span)).
+		With(say.That(claim.All{stranded, waited}, "The watch was out of date for %v, and reported no error.", span)).
 		With(s.harm())
 }
 
@@ -135,7 +139,7 @@ func (s suspicion) unguardedWrite() say.Line {
 func (s suspicion) appliedTwice() say.Line {
 	first := changed(s.Loss)
 	failed := claim.AppliedAnyway{Records: []uint64{s.Return}}
-	if s.Write.Key != "" {
+	if s.Rival.Key != "" {
 		twice := claim.All{failed, claim.Repeated{Record: s.Return}, first, changed(s.Write)}
 		return say.That(twice, "%v retried a write to %s, and both attempts were applied.", s.Client, s.keys()).Bad().
 			With(say.That(twice, "They took effect at revisions %d and %d.", s.Loss.Revision, s.Write.Revision)).
@@ -144,9 +148,13 @@ func (s suspicion) appliedTwice() say.Line {
 	}
 
 	refused := claim.All{failed, claim.Repeated{Record: s.Return, IsRefused: true}, first}
+	line := say.That(refused, "%v retried a transaction on %s that had already succeeded.", s.Client, s.keys()).Bad().
+		With(say.That(refused, "The first attempt returned an error, but took effect at revision %d.", s.Loss.Revision))
+	if s.Write.Key != "" {
+		return line.With(say.That(claim.All{refused, changed(s.Write)},
+			"So the retry's comparison failed, and the program updated the key again, at revision %d.", s.Write.Revision))
+	}
 	unread := claim.Not{Claim: claim.HasRead{Client: s.Client, Key: s.Key, Revision: s.Loss.Revision, By: s.Until}}
-	return say.That(refused, "%v retried a transaction on %s that had already succeeded.", s.Client, s.keys()).Bad().
-		With(say.That(refused, "The first attempt returned an error, but took effect at revision %d.", s.Loss.Revision)).
-		With(say.That(claim.All{refused, unread},
-			"So the second one's comparison failed, and the program did not read the key to find out why."))
+	return line.With(say.That(claim.All{refused, unread},
+		"So the retry's comparison failed, and the program did not read the key to find out why."))
 }

@@ -169,6 +169,16 @@ func unchanged(m *moment, c claim.Unchanged) error {
 	return unless(!slices.ContainsFunc(revisionsOf(m), changes), "it has changed")
 }
 
+func idle(m *moment, c claim.Idle) error {
+	isWatched := slices.ContainsFunc(externalEvents(m, client.WatchCreated), func(r *journal.Record) bool {
+		return r.Where == c.Client && r.Client.Watch.Request.Key == c.Key && r.Client.Watch.Request.End == c.End
+	})
+	hasChanged := slices.ContainsFunc(revisionsOf(m), func(v revision) bool {
+		return v.at >= c.Since && slices.ContainsFunc(v.keys, func(key string) bool { return isInRange(key, c.Key, c.End) })
+	})
+	return unless(isWatched && !hasChanged, "watched: %v, changed: %v", isWatched, hasChanged)
+}
+
 func repeated(m *moment, c claim.Repeated) error {
 	first := m.Journal().At(c.Record)
 	for _, r := range externalEvents(m, client.Called, client.Returned) {
@@ -195,5 +205,6 @@ func init() {
 	register(lacksLeader)
 	register(changed)
 	register(unchanged)
+	register(idle)
 	register(repeated)
 }

@@ -76,6 +76,13 @@ type Unchanged struct {
 	Since int64
 }
 
+// Idle holds if a client has watched a range, in which no key has changed since an instant.
+type Idle struct {
+	Client   sim.Host
+	Key, End string
+	Since    sim.Time
+}
+
 // Missed holds if each of some revisions has changed a key that a watch was for, and by an instant, that watch had not
 // received it, nor had its client read that key since. The Record is one about the watch.
 type Missed struct {
@@ -127,6 +134,7 @@ func (Untouched) isClaim()     {}
 func (Lasted) isClaim()        {}
 func (Changed) isClaim()       {}
 func (Unchanged) isClaim()     {}
+func (Idle) isClaim()          {}
 func (Missed) isClaim()        {}
 func (Rewatched) isClaim()     {}
 func (LacksLeader) isClaim()   {}
