@@ -66,7 +66,7 @@ func runTrials(interrupted context.Context, o *clusterOptions, s Streams, n *not
 		}
 		runs = append(runs, r)
 		c.printReport(&r)
-		if err = errors.Join(err, save()); err != nil {
+		if err := errors.Join(err, save()); err != nil {
 			n.add("etcdscope cluster: " + err.Error())
 			code = max(code, bad)
 		}

@@ -80,7 +80,8 @@ func TestTheReportSaysWhenNothingWasTested(t *testing.T) {
 	if files, _ := os.ReadDir("."); code != ok || len(files) > 0 {
 		t.Errorf("exit code %d, and it has left %v", code, files)
 	}
-	if code, _, stderr := runClusterWith(t, "", append([]string{"--chaos", "--strict"}, programThat()...)...); code != bad {
+	code, _, stderr = runClusterWith(t, "", append([]string{"--chaos", "--strict"}, programThat()...)...)
+	if code != bad {
 		t.Errorf("with --strict, the exit code is %d:\n%s", code, stderr)
 	}
 }

@@ -25,8 +25,8 @@ import (
 	"github.com/etcdscope/etcdscope/internal/live/realtime"
 )
 
-// The main services are not the generated ones, because requests are never unmarshaled here. They go into the recording as
-// they came, and the world decodes them, so a replay cannot read them differently.
+// The main services are not the generated ones, because requests are never unmarshaled here. They go into the
+// recording as they came, and the world decodes them, so a replay cannot read them differently.
 
 // pingInterval is etcd's --grpc-keepalive-min-time. A client that pings more often is disconnected.
 const pingInterval = 5 * time.Second
