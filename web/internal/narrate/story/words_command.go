@@ -59,6 +59,12 @@ func commandLine(w *world.World, p *part) say.Line {
 	case script.Restart:
 		gave.Hosts = sim.Set(hostsOf(c.Member))
 		return say.That(gave, "%v is about to start", hostOf(c.Member)).Plain()
+	case script.Crash:
+		if c.Clean {
+			gave.Hosts = sim.Set(hostsOf(c.Member))
+			return say.That(gave, "%v begins to shut down", hostOf(c.Member)).Plain().
+				With(say.That(gave, "It refuses new connections, and gives any open streams a few seconds before it exits."))
+		}
 	case script.ControllerAdd:
 		return say.That(gave, "Kubernetes controllers start").Plain()
 	case script.Watch:
@@ -200,9 +206,6 @@ func consequence(p *part, gave claim.Gave) say.Sentence {
 	case script.Crash:
 		if isServers {
 			return say.That(gave, "It loses its caches. The objects themselves are in etcd.")
-		}
-		if c.Clean {
-			return say.That(gave, "It refuses new connections, and gives any open streams a few seconds before it exits.")
 		}
 	case script.Pause:
 		if isServers {
