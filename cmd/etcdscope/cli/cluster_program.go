@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"runtime"
 	"syscall"
 	"time"
 
@@ -69,7 +70,7 @@ func (c *liveCluster) runProgram(interrupted context.Context, stopped chan error
 				c.notices.add(fmt.Sprintf("Killed the program's children that were still running %v after it.", childGrace))
 			}
 			code := exitCode(program.ProcessState)
-			if overdue != nil && code == signaled+int(syscall.SIGTERM) { // It has only done as it was told.
+			if overdue != nil && isTerminated(code, runtime.GOOS) { // It has only done as it was told.
 				code = ok
 			}
 			return code, err

@@ -40,3 +40,12 @@ func isPortBusy(err error, goos string) bool {
 	}
 	return errors.Is(err, syscall.EADDRINUSE)
 }
+
+// isTerminated reports whether an exit code is that of a program that we have ended with SIGTERM. Windows has no such
+// signal, and a program that it kills exits with 1.
+func isTerminated(code int, goos string) bool {
+	if goos == "windows" {
+		return code == 1
+	}
+	return code == signaled+int(syscall.SIGTERM)
+}

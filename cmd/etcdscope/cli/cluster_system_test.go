@@ -43,3 +43,9 @@ func TestABusyPortIsRecognized(t *testing.T) {
 		}
 	}
 }
+
+func TestAProgramThatWasTerminatedIsRecognized(t *testing.T) {
+	if !isTerminated(143, "linux") || isTerminated(1, "linux") || !isTerminated(1, "windows") {
+		t.Error("143 means SIGTERM, and 1 does only on Windows")
+	}
+}

@@ -87,7 +87,7 @@ func (c *Collector) witness(w *world.World, given script.Command, records []jour
 	for i := range records {
 		switch r := &records[i]; {
 		case r.Kind == journal.Commanded:
-			c.faults.onCommand(r.At, r.Command)
+			c.faults.onCommand(r.At, c.history.revision, r.Command)
 			if reset, is := r.Command.(script.Reset); is {
 				c.onDisconnected(r.At, reset.Client, reset.Member)
 			}
@@ -99,12 +99,27 @@ func (c *Collector) witness(w *world.World, given script.Command, records []jour
 			c.onWatch(r)
 		}
 	}
+	c.onDropped(w, records)
 	c.faults.update(w, records)
 
 	const reviewInterval = 250 * sim.Millisecond
 	if w.Now() >= c.reviewAt {
 		c.reviewAt = w.Now() + reviewInterval
 		c.review(w)
+	}
+}
+
+// onDropped notices a drop-next-answer that has hit the Lock or Election service. The service's own call succeeds.
+func (c *Collector) onDropped(w *world.World, records []journal.Record) {
+	f := c.faults.latest()
+	if f == nil || !f.awaits || w.AwaitsAnswer() {
+		return
+	}
+	for i := range records {
+		r := &records[i]
+		if r.Kind == journal.AtClient && r.Client.Kind == client.Returned && r.Client.Operation.Purpose.Local {
+			f.effectsOn(r.Where).Dropped = r.Seq
+		}
 	}
 }
 

@@ -162,3 +162,22 @@ func TestAWatchOnKeysThatNeverChangeIsUntested(t *testing.T) {
 		t.Errorf("got %+v", idle)
 	}
 }
+
+func TestTheLockServicesCallsCountAsRequests(t *testing.T) {
+	r := fakeprogram.Start(t)
+	service := r.C1.Via("n3").ThroughService()
+	r.Do("drop-next-answer c1 --write")
+	service.Put("/lock/1", "")
+	r.Wait(3 * sim.Second)
+	service.Watch("/lock/2", 0)
+	r.Do("crash n3")
+	r.Wait(sim.Second)
+
+	faults := findings(r).Faults
+	if len(faults) != 2 || !faults[0].IsRepaired || len(faults[0].Effects) != 1 || len(faults[1].Effects) != 1 {
+		t.Fatalf("got %+v", faults)
+	}
+	if lost, broken := faults[0].Effects[0], faults[1].Effects[0]; lost.Dropped == 0 || len(broken.Failed) != 1 {
+		t.Errorf("got %+v and %+v", lost, broken)
+	}
+}

@@ -26,6 +26,8 @@ type faults struct{ all []*fault }
 
 type fault struct {
 	Fault
+	revision    int64 // the store's, when it began
+	awaits      bool  // a drop-next-answer has yet to take effect, which will end it
 	isRecovered bool
 	recovered   sim.Time
 	effects     [sim.MaxClients]*Effects
@@ -41,13 +43,13 @@ func (fs *faults) latest() *fault {
 	return fs.all[len(fs.all)-1]
 }
 
-func (fs *faults) onCommand(now sim.Time, c script.Command) {
+func (fs *faults) onCommand(now sim.Time, revision int64, c script.Command) {
 	if !isFault(c) {
 		return
 	}
 	f := fs.latest()
 	if f == nil || f.isRecovered && now > f.End+sameFault {
-		f = &fault{Fault: Fault{Begin: now}}
+		f = &fault{Fault: Fault{Begin: now}, revision: revision}
 		fs.all = append(fs.all, f)
 	}
 	f.Causes = append(f.Causes, world.Timed{At: now, Command: c})
@@ -76,19 +78,18 @@ func (fs *faults) update(w *world.World, records []journal.Record) {
 	if f == nil || f.isRecovered {
 		return
 	}
-	if !f.IsRepaired && slices.ContainsFunc(records, mayEndFault) {
+
+	// Looking for faults after every turn would be slow.
+	hasDropped := f.awaits && !w.AwaitsAnswer()
+	f.awaits = w.AwaitsAnswer()
+	isCommand := func(r journal.Record) bool { return r.Kind == journal.Commanded }
+	if !f.IsRepaired && (hasDropped || slices.ContainsFunc(records, isCommand)) {
 		f.IsRepaired = len(repair.Commands(w)) == 0 && repair.Stopping(w) == 0
 		f.End = w.Now()
 	}
 	if f.IsRepaired && isWhole(w) {
 		f.isRecovered, f.recovered = true, w.Now()
 	}
-}
-
-// mayEndFault saves looking for faults after every turn. A drop-next-answer ends by itself.
-func mayEndFault(r journal.Record) bool {
-	isBroken := r.Kind == journal.AtClient && r.Client.Kind == client.Returned
-	return r.Kind == journal.Commanded || isBroken && r.Client.Operation.Err == api.ErrConnection
 }
 
 // isWhole reports whether every member that runs would serve a request.

@@ -55,6 +55,7 @@ type Effects struct {
 	WatchError string   // the first one's
 	Stalled    []uint64 // the creation of watches that have stayed behind for at least Slow
 
+	Dropped uint64  // a call of the Lock or Election service after which the program's connection was reset, or 0
 	Renewal uint64  // the number of a keep-alive stream that has broken, or 0
 	Expired []int64 // leases that were being kept alive
 	Held    sim.Set // the members that have not received what the client sent

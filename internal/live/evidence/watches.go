@@ -39,6 +39,7 @@ type openWatch struct {
 	client.Watch
 	created   uint64     // the record
 	next      int64      // the first revision that it has not been told about
+	clearUpTo int64      // it is known to have missed nothing up to this revision
 	stale     *Suspicion // while it is
 	stalledIn *Effects   // in which it was last counted
 }
@@ -108,7 +109,12 @@ func (c *Collector) onWatchEnded(r *journal.Record, w *openWatch) {
 		return
 	}
 
-	if effects := c.faults.effectsOfError(r.At, r.Where, err); effects != nil {
+	switch effects := c.faults.effectsOfError(r.At, r.Where, err); {
+	case effects == nil:
+	case r.Client.Watch.Purpose.Local: // To the program, it is a request to the Lock or Election service.
+		effects.Failed = append(effects.Failed, r.Seq)
+		effects.Error = cmp.Or(effects.Error, err)
+	default:
 		effects.Broken = append(effects.Broken, r.Seq)
 		effects.WatchError = cmp.Or(effects.WatchError, err)
 	}
@@ -199,12 +205,16 @@ func (c *Collector) reviewGaps(now sim.Time) {
 
 // reviewLag looks at how far a watch is behind during a fault.
 func (c *Collector) reviewLag(w *world.World, by sim.Host, x *openWatch) {
-	missed := c.history.unread(by, &x.Request, x.next, math.MaxInt64)
+	// A quiet watch may have had no event for a very long time, and the history since then has to be read only once.
+	from := max(x.next, x.clearUpTo+1, c.faults.latest().revision+1)
+	missed := c.history.unread(by, &x.Request, from, math.MaxInt64)
 	var lag sim.Time
 	if len(missed) > 0 {
 		lag = w.Now() - max(missed[0].At, x.Since)
+	} else {
+		x.clearUpTo = c.history.revision
 	}
-	if lag >= Slow {
+	if lag >= Slow && !x.Purpose.Local {
 		if effects := c.faults.latest().effectsOn(by); effects != x.stalledIn {
 			x.stalledIn = effects
 			effects.Stalled = append(effects.Stalled, x.created)

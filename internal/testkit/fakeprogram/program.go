@@ -37,6 +37,7 @@ type Program struct {
 	run            *Run
 	client, member script.Name
 	requiresLeader bool
+	isLocal        bool
 }
 
 // Start returns a run whose cluster is ready.
@@ -109,6 +110,12 @@ func (p Program) RequiringLeader() Program {
 	return p
 }
 
+// ThroughService returns the program as it is when the member's Lock service makes the calls for it.
+func (p Program) ThroughService() Program {
+	p.isLocal = true
+	return p
+}
+
 // send returns the number of a new call or stream.
 func (p Program) send(method string, message []byte) uint64 {
 	p.run.ids++
@@ -118,12 +125,12 @@ func (p Program) send(method string, message []byte) uint64 {
 
 func (p Program) tell(id uint64, method string, message []byte) {
 	rpc := script.RPC{Client: p.client, Member: p.member, ID: id, Method: method, Message: string(message)}
-	rpc.RequireLeader = p.requiresLeader
+	rpc.RequireLeader, rpc.Local = p.requiresLeader, p.isLocal
 
 	// As on a real socket, nothing gets as far as the world while the way to the member is cut.
 	from, _ := sim.ParseHost(string(p.client))
 	to, _ := sim.ParseHost(string(p.member))
-	if p.run.World.Network().Cut(from, to) {
+	if p.run.World.Network().Cut(from, to) && !p.isLocal {
 		rpc = script.RPC{Client: p.client, Member: p.member, ID: id, Method: script.RPCHeld}
 	}
 	_ = p.run.World.Do(rpc) // A stream may have ended.

@@ -122,6 +122,10 @@ func onEffects(e *evidence.Effects, since sim.Time) (s say.Sentence) {
 		s = s.And(say.Plural(broken, n, "%v of %v's watches ended (%s).", "%v of %v's watches ended (the first: %s).",
 			say.Count(n), h, errorText(e.WatchError)))
 	}
+	if e.Dropped != 0 {
+		s = s.And(say.That(claim.ResetDuring{Client: h, Record: e.Dropped},
+			"%v's connection was reset during a request to the Lock or Election service.", h))
+	}
 	if e.Renewal != 0 {
 		s = s.And(say.That(claim.RenewalBroke{Client: h, Stream: e.Renewal}, "%v's keep-alive stream broke.", h))
 	}

@@ -128,6 +128,14 @@ func rpcsOf(m *moment, h sim.Host, method string) (list []world.Timed) {
 	return list
 }
 
+func resetDuring(m *moment, c claim.ResetDuring) error {
+	return eachRecord(m, []uint64{c.Record}, c.Client, func(r *journal.Record) bool {
+		op := &r.Client.Operation
+		resetsAfter := func(turn uint64) uint32 { return m.auditor.after(turn).Resets(c.Client, op.Endpoint) }
+		return op.Purpose.Local && resetsAfter(r.Turn) > resetsAfter(r.Turn-1)
+	})
+}
+
 func renewalBroke(m *moment, c claim.RenewalBroke) error {
 	isIt := func(t world.Timed) bool { return t.Command.(script.RPC).ID == c.Stream }
 	opened := rpcsOf(m, c.Client, script.RPCRenew)
@@ -173,6 +181,7 @@ func init() {
 	register(delays)
 	register(fellBehind)
 	register(expiries)
+	register(resetDuring)
 	register(renewalBroke)
 	register(heldBack)
 	register(untouched)

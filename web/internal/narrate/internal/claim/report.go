@@ -40,6 +40,13 @@ type Expiries struct {
 	Leases []int64
 }
 
+// ResetDuring holds if a record is the end of a call that the Lock or Election service has made for a client, and the
+// client's connection to that member was reset in the same turn.
+type ResetDuring struct {
+	Client sim.Host
+	Record uint64
+}
+
 // RenewalBroke holds if a client has opened a keep-alive stream, which a reset or the end of its member has closed.
 type RenewalBroke struct {
 	Client sim.Host
@@ -128,6 +135,7 @@ func (AppliedAnyway) isClaim() {}
 func (Delays) isClaim()        {}
 func (FellBehind) isClaim()    {}
 func (Expiries) isClaim()      {}
+func (ResetDuring) isClaim()   {}
 func (RenewalBroke) isClaim()  {}
 func (HeldBack) isClaim()      {}
 func (Untouched) isClaim()     {}
