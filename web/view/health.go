@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -42,6 +43,10 @@ func health(w *world.World, now *status.Status) []wire.Health {
 		diverged := tr.T("%v has diverged", hosts.All()[0])
 		list = append(list, wire.Health{ID: "lag", Value: diverged, Brief: diverged, Tone: wire.Warn, Panel: "log",
 			Detail: now.Divergence().String()})
+	} else if i := slices.IndexFunc(w.Members(), isDraining); i >= 0 {
+		closing := tr.T("%v is shutting down", sim.Member(i+1))
+		list = append(list, wire.Health{ID: "lag", Value: closing, Brief: closing, Tone: wire.Warn, Panel: "log",
+			Detail: tr.T("It refuses new connections, and gives any open streams a few seconds before it exits.")})
 	} else if slow := healthOfHardware(w); slow.Tone == wire.Warn {
 		list = append(list, slow)
 	} else if name := lagging(w); name != "" {
@@ -54,6 +59,11 @@ func health(w *world.World, now *status.Status) []wire.Health {
 			Detail: tr.T("It accepts nothing from the leader of an earlier term.")})
 	}
 	return append(list, healthOfHosts(now)...)
+}
+
+func isDraining(m *etcd.Member) bool {
+	_, is := m.Draining()
+	return is
 }
 
 // healthOfClusters is for an old cluster that is running after a recovery.

@@ -37,7 +37,10 @@ func onHosts(t *testing.T, hosts string, lines ...string) *tourist {
 // rollBack restores an older snapshot under an API server that keeps running.
 var rollBack = []string{"etcdctl snapshot save s.db", "run 60s", "kubectl create deployment new --image nginx",
 	"etcdutl snapshot restore s.db --data-dir /restored",
-	"sed -i 's,path: /var/lib/etcd,path: /restored,' /etc/kubernetes/manifests/etcd.yaml"}
+	"sed -i 's,path: /var/lib/etcd,path: /restored,' /etc/kubernetes/manifests/etcd.yaml", afterShutdown}
+
+// afterShutdown is one more line, and so one more wait, because etcd serves an API server's watches for 7 s first.
+const afterShutdown = "true"
 
 func TestWatchesShowEtcdsOwnRevision(t *testing.T) {
 	t.Parallel()
@@ -83,9 +86,11 @@ func TestThePageFollowsMembersAsTheyStart(t *testing.T) {
 		{"nor restartable", "empty", []string{elm, ash}, "Degraded", "Start oak in the console", "Restart oak"},
 		{"leases", "kubeadm members=1", []string{"run 1s"}, "etcd: Healthy", "is the leader,", "is idle"},
 		{"rolled back", "kubeadm members=1", rollBack, "Stale cache", "ahead of etcd", "\nup to date"},
-		{"rolled back and stopped", "kubeadm members=1", append(rollBack, moveAway), "etcd: Unavailable", "stale cache",
-			"\nup to date"},
-		{"only stopped", "kubeadm members=1", []string{rollBack[2], moveAway}, "etcd: Unavailable", "not running", "stale"},
+		{"rolled back and stopped", "kubeadm members=1", append(rollBack, moveAway, afterShutdown), "etcd: Unavailable",
+			"stale cache", "\nup to date"},
+		{"stopping", "kubeadm members=1", []string{moveAway}, "etcd: Degraded", "n1 is still shutting down", "stale"},
+		{"only stopped", "kubeadm members=1", []string{rollBack[2], moveAway, afterShutdown}, "etcd: Unavailable",
+			"not running", "stale"},
 		{"refreshed", "kubeadm members=1", append(rollBack, "pkill kube-apiserver", "run 3m"), "etcd: Healthy",
 			"up to date", "stale cache"},
 		{"no API server", "kubeadm members=1", []string{"mv /etc/kubernetes/manifests/kube-apiserver.yaml /tmp"},
@@ -99,7 +104,8 @@ func TestThePageFollowsMembersAsTheyStart(t *testing.T) {
 		{"starting over", "empty", []string{"etcd &", "pkill etcd", ash, elm}, "Degraded", "2 of 3", "removed"},
 		{"an abandoned list", "empty", []string{ash, "pkill etcd", alone}, "Healthy", "not a member", "not started yet"},
 		{"kubeadm", "kubeadm members=1 n1.name=controlplane", nil, "etcd: Healthy", "leader controlplane", "\nYou "},
-		{"no manifest", "kubeadm members=3", []string{moveAway}, "etcd: Degraded", "kubelet stops etcd", "You stopped"},
+		{"no manifest", "kubeadm members=3", []string{moveAway, afterShutdown}, "etcd: Degraded", "kubelet stops etcd",
+			"You stopped"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
