@@ -36,7 +36,7 @@ type RPC struct {
 // The Methods that are not etcd's.
 const (
 	RPCRenew = "renew" // the program has opened a keep-alive stream
-	RPCHeld  = "held"  // it has sent something that a partition or a pause keeps from the member
+	RPCHeld  = "held"  // a partition or a pause is holding up something on its connection
 
 	// These act on a call or a stream that has begun.
 	RPCCancel = "cancel" // the program no longer waits for it

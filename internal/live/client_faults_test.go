@@ -14,6 +14,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/connectivity"
 	"google.golang.org/grpc/encoding/gzip"
+
+	"github.com/etcdscope/etcdscope/core/world"
 )
 
 func TestAResetBreaksOnlyItsOwnConnections(t *testing.T) {
@@ -70,7 +72,7 @@ func TestAStoppedMemberServesItsOpenStreams(t *testing.T) {
 
 // The member waits on the program's behalf, so it can win a lock for a program that it cannot reach.
 func TestTheLockServiceGoesOnDuringAPartition(t *testing.T) {
-	c := start(t)
+	c := start(t, func(o *Options) { o.Collects = true })
 	holder, waiter := lockpb.NewLockClient(c.dial(2, 1)), lockpb.NewLockClient(c.dial(1, 2))
 	request := &lockpb.LockRequest{Name: []byte("job")}
 	held := must(holder.Lock(t.Context(), request, grpc.UseCompressor(gzip.Name)))
@@ -80,6 +82,7 @@ func TestTheLockServiceGoesOnDuringAPartition(t *testing.T) {
 	c.do("run until n2.watchers == 1 within 1m\nsplit c1 | n1,n2,n3")
 	must(holder.Unlock(t.Context(), &lockpb.UnlockRequest{Key: held.Key}))
 	c.do("run until n2.watchers == 0 within 1m")
+	c.await(func(w *world.World) bool { return new(c.Collector.Findings(w)).IsTouched() })
 	select {
 	case <-won:
 		t.Fatal("the answer has crossed the partition")

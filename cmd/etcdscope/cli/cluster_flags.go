@@ -111,8 +111,6 @@ func (o *clusterOptions) checkChaos() error {
 		return errors.New("--runs must be at least 1")
 	case o.runs == 1:
 		return nil
-	case !o.chaos && o.scriptFile == "":
-		return errors.New("--runs needs --chaos or --script")
 	case len(o.program) == 0:
 		return errors.New("--runs needs a command to run, after --")
 	case o.open || o.record != "":

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/live/chaos"
 	"github.com/etcdscope/etcdscope/internal/live/evidence"
 )
 
@@ -70,8 +71,20 @@ func outcomeOf(r *runReport) string {
 	return "nothing looks wrong."
 }
 
-// maxFaults is how many of the latest faults are printed, besides those that a suspicion refers to.
+// maxFaults is how many of a long run's faults are printed, besides those that a suspicion refers to. They are the
+// latest that have affected the program.
 const maxFaults = 12
+
+func isPrinted(r *runReport, fault int) bool {
+	isBlamed := slices.ContainsFunc(r.Suspicions, func(s evidence.SuspicionReport) bool { return s.Fault == fault+1 })
+	later := 0
+	for _, f := range r.Faults[fault+1:] {
+		if f.IsTouched {
+			later++
+		}
+	}
+	return len(r.Faults) <= maxFaults || isBlamed || r.Faults[fault].IsTouched && later < maxFaults
+}
 
 func (w reportWriter) faults(r *runReport) {
 	if len(r.Faults) == 0 {
@@ -81,8 +94,7 @@ func (w reportWriter) faults(r *runReport) {
 	w.line("Faults")
 	omitted := 0
 	for i, f := range r.Faults {
-		isBlamed := slices.ContainsFunc(r.Suspicions, func(s evidence.SuspicionReport) bool { return s.Fault == i+1 })
-		if i < len(r.Faults)-maxFaults && !isBlamed {
+		if !isPrinted(r, i) {
 			omitted++
 			continue
 		}
@@ -98,7 +110,7 @@ func (w reportWriter) faults(r *runReport) {
 		}
 	}
 	if omitted > 0 {
-		w.line(fmt.Sprintf("  The other %d are in the file of --report-json.", omitted))
+		w.line(fmt.Sprintf("  Not shown: %d more. To save them all, pass --report-json FILE.", omitted))
 	}
 }
 
@@ -210,21 +222,32 @@ func (c *liveCluster) replayCommand(r *runReport) string {
 	return strings.Join(words, " ")
 }
 
-func printTally(n *notices, runs []runReport, planned int) {
+func printTally(n *notices, runs []runReport, o *clusterOptions) {
 	if len(runs) == 0 {
 		return
 	}
+	untouched := 0
+	for i := range runs {
+		if !runs[i].IsTouched {
+			untouched++
+		}
+	}
+
 	last := &runs[len(runs)-1]
 	tally := "All " + api.Count(len(runs), "run") + " passed."
 	switch suspect := countSuspect(runs); {
 	case last.HasFailed:
 		tally = fmt.Sprintf("Run %d (seed %d) failed.", len(runs), last.Seed)
 	case last.IsInterrupted:
-		tally = fmt.Sprintf("Interrupted during run %d of %d.", len(runs), planned)
-	case !slices.ContainsFunc(runs, func(r runReport) bool { return r.IsTouched }):
-		tally = "No fault affected any request, so nothing was tested."
+		tally = fmt.Sprintf("Interrupted during run %d of %d.", len(runs), o.runs)
+	case untouched == len(runs):
+		tally = "No run failed. But no fault affected any request, so nothing was tested."
 	case suspect > 0:
 		tally = fmt.Sprintf("No run failed, but %d of %d raised suspicions.", suspect, len(runs))
+	case untouched > 0:
+		tally += fmt.Sprintf(" But in %d of them, no fault affected the program.", untouched)
+	case o.chaos && len(runs) < chaos.SeedsToCover():
+		tally += fmt.Sprintf(" It can take %d runs to try every kind of fault.", chaos.SeedsToCover())
 	}
 	n.add("\n" + tally)
 }

@@ -76,7 +76,7 @@ func runTrials(interrupted context.Context, o *clusterOptions, s Streams, n *not
 	}
 
 	if o.runs > 1 {
-		printTally(n, runs, o.runs)
+		printTally(n, runs, o)
 	}
 	if code == ok && isInconclusive(o, runs) {
 		return bad

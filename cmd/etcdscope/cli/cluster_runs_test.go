@@ -53,7 +53,7 @@ func TestChaosStopsAtAFailureAndSavesWhatRepeatsIt(t *testing.T) {
 	if code != bad || contentsOf(t, runs[0].RecordingFile) != first {
 		t.Errorf("exit code %d, or the first recording was overwritten:\n%s", code, stderr)
 	}
-	wantAll(t, stderr, "with 1 member", "dropped answers to c1", "etcdscope-seed-4-2.rec")
+	wantAll(t, stderr, "with 1 member", "dropped answer", "etcdscope-seed-4-2.rec")
 }
 
 func TestASuspicionChangesTheExitCodeOnlyWithStrict(t *testing.T) {
@@ -124,7 +124,6 @@ func TestForStopsAServiceWithoutFailingIt(t *testing.T) {
 func TestChaosFlagsThatCannotWork(t *testing.T) {
 	for args, want := range map[string]string{
 		"--chaos --script x":                   "use --report",
-		"--runs 3 -- true":                     "needs --chaos or --script",
 		"--chaos --runs 3":                     "needs a command",
 		"--chaos --runs 0":                     "at least 1",
 		"--chaos --runs 2 --open -- true":      "follow a single run",

@@ -57,6 +57,9 @@ var aimed = []recipe{
 	outlastLease, compactWhileAway, strandWatch, loseAnswers, resetWhileAway, expireTokens, timeOutWrites,
 }
 
+// SeedsToCover returns how many seeds in a row begin with each of those faults that suits a program.
+func SeedsToCover() int { return len(aimed) }
+
 // general are the faults that any client has to survive.
 var general = []recipe{
 	onMember("crash"), onMember("stop"), onMember("pause"), onLeader("crash leader"), onLeader("disk leader stall"),

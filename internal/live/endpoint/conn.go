@@ -46,7 +46,7 @@ type gatedConn struct {
 	once    sync.Once
 	closed  chan struct{}
 	onClose func()
-	onHold  func() // is called when the program has sent something that has to wait
+	onHold  func() // is called when something has to wait, in either direction
 }
 
 func (c *gatedConn) Read(b []byte) (n int, err error) {
@@ -68,6 +68,9 @@ func (c *gatedConn) Read(b []byte) (n int, err error) {
 }
 
 func (c *gatedConn) Write(b []byte) (int, error) {
+	if !c.out.isOpen() {
+		c.onHold()
+	}
 	if !c.out.wait(c.closed) {
 		return 0, net.ErrClosed
 	}

@@ -235,6 +235,9 @@ func (c *Collector) onApplied(r *journal.Record, store *mvcc.Store) {
 		c.history.add(change)
 		c.leases.onChange(change, stored, isExpiry && !c.locks.isLock(change.Key))
 		c.locks.onChange(change, stored, by, isExpiry)
+		if known := c.leases.byID[stored.KV.Lease]; known != nil && c.locks.of(change.Key) != nil {
+			known.isForLock = true
+		}
 		c.raise(c.retries.onChange(change, stored, by)...)
 	}
 

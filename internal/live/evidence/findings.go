@@ -29,7 +29,8 @@ type Watched struct {
 
 // IsTouched reports whether any fault has had an effect on a program.
 func (f *Findings) IsTouched() bool {
-	return slices.ContainsFunc(f.Faults, func(fault Fault) bool { return len(fault.Effects) > 0 })
+	hasEffects := func(fault Fault) bool { return len(fault.Effects) > 0 }
+	return slices.ContainsFunc(f.Faults, hasEffects) || len(f.Faults) > 0 && len(f.Suspicions) > 0
 }
 
 // Fault is a stretch of trouble, however many commands it has taken.
@@ -57,8 +58,8 @@ type Effects struct {
 
 	Dropped uint64  // a call of the Lock or Election service after which the program's connection was reset, or 0
 	Renewal uint64  // the number of a keep-alive stream that has broken, or 0
-	Expired []int64 // leases that were being kept alive
-	Held    sim.Set // the members that have not received what the client sent
+	Expired []int64 // leases that were being kept alive, or were for a lock
+	Held    sim.Set // the members whose connections to the client have been held up
 }
 
 // Slow is how long a request or a watch has to wait to count as delayed.
@@ -96,6 +97,7 @@ type Suspicion struct {
 	Until   sim.Time // when the program had still not received or read them
 
 	// Of the others.
+	Place  Place  // UnguardedWrite: what the client had lost
 	Lease  int64  // of a registration
 	Loss   Change // the expiry of the registration or the lock; AppliedTwice: the first attempt
 	Write  Change // the unguarded write; the second attempt or, if that was refused, the update after it
@@ -111,3 +113,13 @@ type Change struct {
 	IsDeleted bool
 	By        sim.Host // the client whose real program has made it, or 0
 }
+
+// Place is what a contender's key stood for when it expired.
+type Place uint8
+
+// The places.
+const (
+	Holder Place = iota
+	Leader
+	Waiter // Campaign does not notice that, and returns once the older keys are gone
+)

@@ -33,6 +33,7 @@ type lease struct {
 	ttl       sim.Time
 	renewedAt sim.Time
 	isRenewed bool
+	isForLock bool
 }
 
 type registration struct {
@@ -106,7 +107,7 @@ func (l *leases) onReply(now sim.Time, to sim.Host, call api.Call, reply api.Bod
 func (c *Collector) onLeaseExpired(id int64) {
 	known := c.leases.byID[id]
 	delete(c.leases.byID, id)
-	if known == nil || !known.isRenewed {
+	if known == nil || !known.isRenewed && !known.isForLock {
 		return
 	}
 	if effects := c.faults.effectsSince(known.renewedAt, known.owner); effects != nil {

@@ -29,6 +29,7 @@ type lock struct {
 	isQueue   bool                   // its keys are named after their leases
 	isCertain bool                   // it is not just a registration that is careful not to overwrite another
 	lost      [sim.MaxClients]Change // the expiry of a client's key, until the client holds the lock again
+	places    [sim.MaxClients]Place  // that those keys had
 	uses      map[string]*use
 	late      []Suspicion // writes that nothing has shown to be protected so far
 }
@@ -187,10 +188,21 @@ func (l *lock) dequeue(deletion Change, isExpiry bool) {
 		return
 	}
 	if isExpiry {
-		l.lost[l.queue[i].client.Number()-1] = deletion
+		loser := l.queue[i].client.Number() - 1
+		l.lost[loser], l.places[loser] = deletion, l.placeOf(i)
 	}
 	l.queue = slices.Delete(l.queue, i, i+1)
 	l.noteHolder()
+}
+
+func (l *lock) placeOf(position int) Place {
+	switch {
+	case position > 0:
+		return Waiter
+	case l.queue[0].isCandidate:
+		return Leader
+	}
+	return Holder
 }
 
 func (l *lock) noteHolder() {
@@ -213,7 +225,9 @@ func (ls *locks) onWrite(c Change, call api.Call) {
 		case lost.Key == "":
 			continue
 		case !isGuarded:
-			l.noteLate(Suspicion{Kind: UnguardedWrite, Client: c.By, At: lost.At, Key: c.Key, Loss: lost, Write: c})
+			s := Suspicion{Kind: UnguardedWrite, Client: c.By, At: lost.At, Key: c.Key, Loss: lost, Write: c}
+			s.Place = l.places[c.By.Number()-1]
+			l.noteLate(s)
 		}
 		isInvolved = true
 	}

@@ -41,7 +41,7 @@ type SuspicionReport struct {
 func (k Kind) Remedy() (advice, guide string) {
 	switch k {
 	case LostRegistration:
-		return "When a keep-alive ends or reports a TTL of 0, grant a new lease and write the key again.",
+		return "When a keep-alive ends or reports a TTL of 0, grant a new lease, and register or campaign again.",
 			"/guide/service-discovery.html#registering-again"
 	case LostWatch:
 		return "When a watch ends with an error, list the keys again, and watch from the revision after the list's.",
@@ -54,7 +54,7 @@ func (k Kind) Remedy() (advice, guide string) {
 				"clientv3.WithRequireLeader, and over HTTP the header Grpc-Metadata-Hasleader.",
 			"/guide/watches.html#quiet-watches"
 	case UnguardedWrite:
-		return "Write in a transaction that compares the create revision of the lock's key.",
+		return "Write in a transaction that compares the create revision of your key for the lock or the election.",
 			"/guide/leases.html#fencing"
 	}
 	return "After an error, a write may have been applied. Make it conditional, store a request ID with it, and " +

@@ -74,7 +74,7 @@ func (c *Cluster) OpenRenewal(from Conn) (end func()) {
 	}
 }
 
-// Held notes that a program has sent something that cannot reach its member for now.
+// Held notes that something between a program and its member cannot get through for now.
 func (c *Cluster) Held(from Conn) {
 	rpc := script.RPC{Method: script.RPCHeld}
 	c.address(&rpc, from)

@@ -50,8 +50,7 @@ var registrations = []Case{
 		r.Wait(TTL * sim.Second)
 	}},
 	{"a candidate never campaigns again", evidence.LostRegistration, func(r *Run) {
-		r.C1.KeepLease(1)
-		r.C1.Call(lockservice.Entry("/leader", api.Put{Key: "/leader/1", Value: "web-1", Lease: 1}, false))
+		r.C1.Campaign("/leader", 1)
 		r.LoseLease(1)
 	}},
 	{"it is made again", "", func(r *Run) {
@@ -217,6 +216,22 @@ var locks = []Case{
 		r.C1.Get(balance)
 		r.LoseLease(1)
 		r.C1.Put(balance, "10")
+	}},
+	{"a former leader goes on writing", evidence.UnguardedWrite, func(r *Run) {
+		r.C1.Campaign("/leader", 1)
+		r.C2.Campaign("/leader", 2)
+		r.LoseLease(1)
+		r.C2.Put(balance, "10")
+		r.C1.Put(balance, "10")
+		r.C1.Campaign("/leader", 3)
+	}},
+	{"a waiter takes its turn without a key", evidence.UnguardedWrite, func(r *Run) {
+		holder := r.C2.Queue("/lock", 2)
+		r.C1.Queue("/lock", 1)
+		r.C2.Put(balance, "10")
+		r.LoseLease(1)
+		r.C2.Call(api.DeleteRange{Key: holder})
+		r.C1.Put(balance, "20")
 	}},
 	{"its write has a condition", "", func(r *Run) {
 		r.loseLock(func() { r.C1.Get(balance) })

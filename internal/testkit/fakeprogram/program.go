@@ -200,3 +200,10 @@ func (p Program) Queue(name string, lease int64) (key string) {
 	p.Call(lockservice.Entry(name, api.Put{Key: key, Lease: lease}, true))
 	return key
 }
+
+// Campaign joins an election as the Go client does.
+func (p Program) Campaign(name string, lease int64) {
+	p.KeepLease(lease)
+	key := fmt.Sprintf("%s/%x", name, lease)
+	p.Call(lockservice.Entry(name, api.Put{Key: key, Value: string(p.client), Lease: lease}, false))
+}

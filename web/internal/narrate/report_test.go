@@ -70,7 +70,7 @@ func reportTrials(t *testing.T) (all []trial) {
 
 	r.Do("drop-next-answer c1")
 	r.C1.ThroughService().Put("/lock/1", "")
-	r.Do("stop n3", "crash n2", "split n1 | n2 | n3", "cut n1 > c2", "drift n1 +10%")
+	r.Do("stop n3", "crash n2", "split n1 | n2 | n3", "cut n1 > c2", "drift n1 +10%", "disk n1 stall")
 	return append(all, trialOf("other faults", r), readTrial(t, "../../../test/scripts/token-after-crash.etcd"))
 }
 

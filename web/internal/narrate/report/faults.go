@@ -18,7 +18,7 @@ func onFault(f *evidence.Fault) evidence.FaultReport {
 	var causes []say.Sentence
 	for _, t := range f.Causes {
 		if !slices.Contains(r.Commands, t.Command.String()) {
-			causes = append(causes, nameOf(t))
+			causes = append(causes, nameOf(t, f.Causes))
 		}
 		r.Commands = append(r.Commands, t.Command.String())
 	}
@@ -43,13 +43,18 @@ func hostsOf(names ...script.Name) (hosts say.Hosts) {
 }
 
 // nameOf returns a phrase for a fault. It quotes one that is rare, or that names a site.
-func nameOf(t world.Timed) say.Sentence {
+func nameOf(t world.Timed, all []world.Timed) say.Sentence {
 	targets := script.Targets(t.Command)
 	hosts := hostsOf(targets...)
 	gave := claim.Gave{At: t.At, Command: t.Command, Hosts: sim.Set(hosts)}
 	quoted := say.Quote(gave, t.Command.String())
 	if hosts.Len() != len(targets) {
 		return quoted
+	}
+	if drop, is := t.Command.(script.DropNext); is {
+		others := slices.DeleteFunc(slices.Clone(all), func(o world.Timed) bool { return o.Command != t.Command })
+		gave.Hosts = sim.Set(hostsOf(drop.Client))
+		return say.Plural(gave, len(others), "a dropped answer to %v", "dropped answers to %v", say.Hosts(gave.Hosts))
 	}
 	return onMember(t.Command, gave, hosts).Or(onNetwork(t.Command, gave)).Or(quoted)
 }
@@ -63,6 +68,8 @@ func onMember(command script.Command, gave claim.Gave, member say.Hosts) say.Sen
 		return say.That(gave, "a crash of %v", member)
 	case script.Pause:
 		return say.That(gave, "a pause of %v", member)
+	case script.Disk:
+		return say.That(gave, "a disk fault on %v", member)
 	case script.AutoCompact:
 		return say.That(gave, "a compaction")
 	case script.ExpireTokens:
@@ -86,9 +93,6 @@ func onNetwork(command script.Command, gave claim.Gave) say.Sentence {
 	case script.Reset:
 		gave.Hosts = sim.Set(hostsOf(c.Client))
 		return say.That(gave, "a connection reset at %v", say.Hosts(gave.Hosts))
-	case script.DropNext:
-		gave.Hosts = sim.Set(hostsOf(c.Client))
-		return say.That(gave, "dropped answers to %v", say.Hosts(gave.Hosts))
 	}
 	return say.Sentence{}
 }
@@ -97,7 +101,7 @@ func onEffects(e *evidence.Effects, since sim.Time) (s say.Sentence) {
 	h := e.Client
 	if e.Held != 0 {
 		held := claim.HeldBack{Client: h, Members: e.Held, Since: since}
-		s = say.That(held, "What %v sent to %v was held up.", h, say.Hosts(e.Held))
+		s = say.That(held, "%v's traffic with %v was held up.", h, say.Hosts(e.Held))
 	}
 	if n := len(e.Failed); n > 0 {
 		failed := claim.Failures{Client: h, Records: e.Failed, Error: e.Error}

@@ -48,7 +48,7 @@ func summary(f *evidence.Findings) say.Sentence {
 	if f.Requests == 0 {
 		return say.That(made, "The program sent no requests.")
 	}
-	total := say.Plural(made, f.Requests, "The program sent %v request.", "The program sent %v requests.",
+	total := say.Plural(made, f.Requests, "The cluster handled %v request.", "The cluster handled %v requests.",
 		say.Count(f.Requests))
 	if len(f.Faults) == 0 || f.IsTouched() {
 		return total

@@ -113,12 +113,24 @@ func (s suspicion) staleWatch() say.Line {
 		With(s.harm())
 }
 
+func (s suspicion) lateWriter(wrote claim.Claim) say.Sentence {
+	waited := claim.WasQueued{Key: s.Loss.Key, At: s.Loss.At}
+	first := claim.All{wrote, claim.Not{Claim: waited}}
+	switch s.Place {
+	case evidence.Waiter:
+		return say.That(claim.All{wrote, waited}, "%v wrote %s, although its key had expired while it waited for its turn.",
+			s.Client, s.keys())
+	case evidence.Leader:
+		return say.That(first, "%v wrote %s after it had lost leadership.", s.Client, s.keys())
+	}
+	return say.That(first, "%v wrote %s after it had lost its lock.", s.Client, s.keys())
+}
+
 func (s suspicion) unguardedWrite() say.Line {
 	write := changed(s.Write)
 	write.IsUnguarded = true
 	late, span := lasted(s.Loss.At, s.Write.At)
-	line := say.That(claim.All{write, expired(s.Loss), late}, "%v wrote %s after it had lost its lock.", s.Client,
-		s.keys()).Bad().
+	line := s.lateWriter(claim.All{write, expired(s.Loss), late}).Bad().
 		With(say.That(expired(s.Loss), "Its key %s expired at %v.", readings.Key(s.Loss.Key), say.Clock(s.Loss.At))).
 		With(say.That(claim.All{write, late}, "A write without a condition was applied %v later, at revision %d.", span,
 			s.Write.Revision))
@@ -127,12 +139,12 @@ func (s suspicion) unguardedWrite() say.Line {
 	switch {
 	case rival.Key == "":
 		read := claim.HasRead{Client: s.Client, Key: s.Key, Revision: 1, By: s.Loss.At}
-		return line.With(say.That(read, "It had read that key while it held the lock."))
+		return line.With(say.That(read, "It had read that key while it was in charge."))
 	case rival.Revision < s.Write.Revision:
 		return line.With(say.That(claim.All{changed(rival), write},
-			"It overwrote what %v had written under the lock at revision %d.", rival.By, rival.Revision))
+			"It overwrote what %v, the rightful owner, had written at revision %d.", rival.By, rival.Revision))
 	}
-	return line.With(say.That(changed(rival), "%v wrote the same key under the lock, at revision %d.", rival.By,
+	return line.With(say.That(changed(rival), "%v wrote the same key as the rightful owner, at revision %d.", rival.By,
 		rival.Revision))
 }
 

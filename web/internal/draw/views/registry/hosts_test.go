@@ -39,8 +39,8 @@ var rollBack = []string{"etcdctl snapshot save s.db", "run 60s", "kubectl create
 	"etcdutl snapshot restore s.db --data-dir /restored",
 	"sed -i 's,path: /var/lib/etcd,path: /restored,' /etc/kubernetes/manifests/etcd.yaml", afterShutdown}
 
-// afterShutdown is one more line, and so one more wait, because etcd serves an API server's watches for 7 s first.
-const afterShutdown = "true"
+// afterShutdown is one more wait, because etcd serves an API server's watches for 7 s before it exits.
+const afterShutdown = "run 1s"
 
 func TestWatchesShowEtcdsOwnRevision(t *testing.T) {
 	t.Parallel()

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -164,6 +166,23 @@ func changed(m *moment, c claim.Changed) error {
 	return fmt.Errorf("%v has not asked for it", c.By)
 }
 
+func wasQueued(m *moment, c claim.WasQueued) error {
+	var store *mvcc.Store
+	for _, member := range m.auditor.endOf(c.At - 1).Members() {
+		if member.Up() && (store == nil || member.Store().Revision() > store.Revision()) {
+			store = member.Store()
+		}
+	}
+	own, _, _ := store.Get(c.Key, 0)
+	directory, isNamed := strings.CutSuffix(c.Key, strconv.FormatInt(own.Lease, 16))
+	for other := range store.All(directory, mvcc.PrefixEnd(directory), 0) {
+		if isNamed && other.CreateRevision < own.CreateRevision {
+			return nil
+		}
+	}
+	return errors.New("no key was ahead of it")
+}
+
 func unchanged(m *moment, c claim.Unchanged) error {
 	changes := func(v revision) bool { return v.number > c.Since && slices.Contains(v.keys, c.Key) }
 	return unless(!slices.ContainsFunc(revisionsOf(m), changes), "it has changed")
@@ -204,6 +223,7 @@ func init() {
 	register(rewatched)
 	register(lacksLeader)
 	register(changed)
+	register(wasQueued)
 	register(unchanged)
 	register(idle)
 	register(repeated)

@@ -53,7 +53,7 @@ type RenewalBroke struct {
 	Stream uint64
 }
 
-// HeldBack holds if something that a client has sent since an instant was kept from each of some members.
+// HeldBack holds if since an instant, something was held up on a client's connection to each of some members.
 type HeldBack struct {
 	Client  sim.Host
 	Members sim.Set
@@ -75,6 +75,12 @@ type Changed struct {
 	By          sim.Host // whose request it was; 0 claims nothing
 	IsExpiry    bool     // it was the deletion of an expired lease's key
 	IsUnguarded bool     // its request had no condition
+}
+
+// WasQueued holds if, just before an instant, a key was named after its lease, and its directory had an older one.
+type WasQueued struct {
+	Key string
+	At  sim.Time
 }
 
 // Unchanged holds if nothing has put or deleted a key since a revision.
@@ -141,6 +147,7 @@ func (HeldBack) isClaim()      {}
 func (Untouched) isClaim()     {}
 func (Lasted) isClaim()        {}
 func (Changed) isClaim()       {}
+func (WasQueued) isClaim()     {}
 func (Unchanged) isClaim()     {}
 func (Idle) isClaim()          {}
 func (Missed) isClaim()        {}
