@@ -3,7 +3,6 @@ package audit
 import (
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -144,12 +143,16 @@ func renewalBroke(m *moment, c claim.RenewalBroke) error {
 		return errors.New("it has not opened that stream, or has closed it itself")
 	}
 
-	// The world has forgotten a stream that has broken, so it refuses to close it. That takes a moment after a crash.
 	closing := opened[i].Command.(script.RPC)
+	number, _ := closing.Member.Member()
+	then, now := m.auditor.endOf(opened[i].At - 1).Members()[number-1], m.Members()[number-1]
+	if !now.Up() || now.Incarnation() != then.Incarnation() {
+		return nil
+	}
+
+	// The world has forgotten a stream that was reset, so it refuses to close it.
 	closing.Method = script.RPCCancel
-	w := m.Clone()
-	w.Advance(w.Now()+sim.Second, math.MaxInt32)
-	return unless(w.Do(closing) != nil, "the stream is still open")
+	return unless(m.Clone().Do(closing) != nil, "the stream is still open")
 }
 
 func heldBack(m *moment, c claim.HeldBack) error {
