@@ -133,7 +133,7 @@ func loseQuorum(s *scene) *Episode {
 
 // takeWatchAway keeps the target's watch from its member, while whatever changes its keys can go on.
 func (s *scene) takeWatchAway(e *Episode) {
-	isOtherWriter := func(u evidence.Usage) bool { return u.Writes && u.Client != s.target.Client }
+	isOtherWriter := func(u evidence.Usage) bool { return u.Writes > 0 && u.Client != s.target.Client }
 	if slices.ContainsFunc(s.all, isOtherWriter) {
 		s.isolateClient(e)
 	} else {
@@ -184,7 +184,7 @@ func strandWatch(s *scene) *Episode {
 }
 
 func loseAnswers(s *scene) *Episode {
-	if !s.target.Writes {
+	if !s.target.KeepsWriting() {
 		return nil
 	}
 	const times = 4 // Not every write is one that must not be repeated.
@@ -199,7 +199,7 @@ func loseAnswers(s *scene) *Episode {
 
 // timeOutWrites lets requests through, but no answers. It lasts longer than the usual deadline of 5 s.
 func timeOutWrites(s *scene) *Episode {
-	if !s.target.Writes {
+	if !s.target.KeepsWriting() {
 		return nil
 	}
 	e := &Episode{}

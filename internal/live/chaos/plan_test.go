@@ -22,6 +22,8 @@ func rehearse(t *testing.T, seed uint64, length sim.Time) (*fakeprogram.Run, Run
 	run := Run{Start: Start{At: r.World.Now(), Client: sim.Client(1)}}
 	r.C1.Queue("/lock", 1)
 	r.C1.Watch("/config/", 0)
+	r.C1.Put("/config/image", "v1")
+	r.C1.Put("/config/image", "v2")
 
 	p := newPlanner(seed, run.Start.At, length)
 	for wait := p.warmUp(); ; wait = p.pause(r.World.Now()) {
@@ -89,8 +91,8 @@ func TestFaultsAreRepairedInTimeAndLeaveTheDataAlone(t *testing.T) {
 		if len(faults) != len(run.Episodes) || len(quiet) < 2 || !last.IsRepaired || !slices.Contains(quiet, last.End) {
 			t.Errorf("seed %d has %d faults, and quiet spells after %v: %q", seed+1, len(faults), quiet, linesOf(run))
 		}
-		// The program has put one key, which may have expired.
-		if len(r.World.Leader().Conf().Voters) != 3 || r.Revision() > 3 {
+		// The program has made three revisions, and its lock may have expired.
+		if len(r.World.Leader().Conf().Voters) != 3 || r.Revision() > 5 {
 			t.Errorf("seed %d has changed the members or the keys: %q", seed+1, linesOf(run))
 		}
 	}

@@ -146,7 +146,7 @@ func (c *Collector) onOperation(r *journal.Record) {
 		c.requests++
 		c.usage[r.Where.Number()-1].Requests++
 		if changesKeys(op.Request.Call) {
-			c.usage[r.Where.Number()-1].Writes = true
+			c.usage[r.Where.Number()-1].Writes++
 			w := &write{client: r.Where, call: op.Request.Call, calledAt: r.At}
 			c.writes[op.Request.ID] = w
 			c.retries.onCalled(w)

@@ -143,7 +143,7 @@ func TestUsage(t *testing.T) {
 	r.C1.Queue("/lock", 1)
 	r.C2.Watch("/config/", 0)
 	want := []evidence.Usage{
-		{Client: sim.Client(1), Requests: 3, Writes: true, HoldsLock: true, TTLs: []sim.Time{fakeprogram.TTL * sim.Second}},
+		{Client: sim.Client(1), Requests: 3, Writes: 1, HoldsLock: true, TTLs: []sim.Time{fakeprogram.TTL * sim.Second}},
 		{Client: sim.Client(2), Requests: 1, Watches: true},
 	}
 	if got := r.Collector.Usage(); !reflect.DeepEqual(got, want) {

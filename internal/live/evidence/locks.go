@@ -155,8 +155,10 @@ func (ls *locks) onChange(c Change, stored mvcc.Change, by *write, isExpiry bool
 }
 
 func (ls *locks) enqueue(c Change, kv mvcc.KeyValue) {
+	// Most libraries write the lease's ID in hexadecimal, but Node's etcd3 writes it in decimal.
 	name := c.Key
-	isQueue := strings.HasSuffix(c.Key, "/"+strconv.FormatInt(kv.Lease, 16))
+	last := strings.TrimPrefix(c.Key, parent(c.Key))
+	isQueue := last == strconv.FormatInt(kv.Lease, 16) || last == strconv.FormatInt(kv.Lease, 10)
 	if isQueue {
 		name = parent(c.Key)
 	}

@@ -10,11 +10,17 @@ import (
 type Usage struct {
 	Client    sim.Host
 	Requests  int
-	Writes    bool       // they have tried to change a key
+	Writes    int        // their attempts to change a key
 	HasToken  bool       // they have logged in
 	Watches   bool       // they have a watch open
 	HoldsLock bool       // or lead an election
 	TTLs      []sim.Time // of the leases that they rely on, shortest first
+}
+
+// KeepsWriting tells programs that go on writing from those that only register when they start.
+func (u Usage) KeepsWriting() bool {
+	const startup = 2
+	return u.Writes > startup
 }
 
 // Usage returns that of each client that has made a request.

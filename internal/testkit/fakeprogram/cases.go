@@ -225,6 +225,16 @@ var locks = []Case{
 		r.C1.Put(balance, "10")
 		r.C1.Campaign("/leader", 3)
 	}},
+	{"its keys name their leases in decimal", evidence.UnguardedWrite, func(r *Run) {
+		for i, p := range []Program{r.C1, r.C2} {
+			lease := int64(100 + i)
+			p.KeepLease(lease)
+			p.Call(lockservice.Entry("/cron", api.Put{Key: fmt.Sprint("/cron/", lease), Lease: lease}, true))
+		}
+		r.LoseLease(100)
+		r.C2.Put(balance, "10")
+		r.C1.Put(balance, "10")
+	}},
 	{"a waiter takes its turn without a key", evidence.UnguardedWrite, func(r *Run) {
 		holder := r.C2.Queue("/lock", 2)
 		r.C1.Queue("/lock", 1)

@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"path"
 	"reflect"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -174,7 +173,8 @@ func wasQueued(m *moment, c claim.WasQueued) error {
 		}
 	}
 	own, _, _ := store.Get(c.Key, 0)
-	directory, isNamed := strings.CutSuffix(c.Key, strconv.FormatInt(own.Lease, 16))
+	directory, name := path.Split(c.Key)
+	isNamed := name == fmt.Sprintf("%x", own.Lease) || name == fmt.Sprint(own.Lease)
 	for other := range store.All(directory, mvcc.PrefixEnd(directory), 0) {
 		if isNamed && other.CreateRevision < own.CreateRevision {
 			return nil
