@@ -90,7 +90,13 @@ type ledger struct {
 	incidents  []Incident // never written in place
 	stalls     []stall    // likewise
 	exits      []Incident // likewise; the latest ProcessEnded of each member that has not run since
+
+	skipsExternal bool
 }
+
+// SkipRealRequests leaves real programs' requests out of the ledger. Only the page reads it, and that has its own
+// replay, so a world that serves them can save the time.
+func (o *Observer) SkipRealRequests() { o.ledger.skipsExternal = true }
 
 // Experiment returns the experiment that is under way.
 func (o *Observer) Experiment() Experiment { return o.ledger.experiment }
@@ -140,7 +146,7 @@ func (l *ledger) clientEvent(at *Moment, h sim.Host, e *client.Event) {
 	op, record := &e.Operation, at.Next-1
 	switch e.Kind {
 	case client.Called:
-		isOwn := op.Purpose.Task != 0 || op.Purpose.External
+		isOwn := op.Purpose.Task != 0 || op.Purpose.External && !l.skipsExternal
 		isKubectlsWrite := op.Purpose.Kubectl && op.Request.Changes()
 		if isKubectlsWrite || isOwn && op.Request.Load == 0 && !op.Purpose.Routine() {
 			l.add(Request{Operation: *op, Record: record})

@@ -21,6 +21,7 @@ import (
 // keeps as little history as it can, and none of their commands. A replay needs a copy of those, and has the same hash.
 func (w *World) Serve(deliver func(client.Delivery)) {
 	w.deliveries = deliver
+	w.observer.SkipRealRequests()
 	for w.Thin() {
 	}
 }
