@@ -96,8 +96,11 @@ func (s *simulation) follow(requests []Request) Results {
 			delete(sent, command.Text)
 		}
 	}
-	if len(sent) > 0 {
-		s.t.Fatalf("these commands never ended: %v", sent)
+	for line, request := range sent {
+		if request.At >= 0 {
+			s.t.Fatalf("this command never ended: %s", line)
+		}
+		results.Add(request.Name, state.Outcome(request, GaveUp), End-request.At)
 	}
 	return results
 }
@@ -159,6 +162,9 @@ func (s *simulation) commandLine(r Request) string {
 	line := fmt.Sprintf("etcdctl --endpoints %v:2379 %s", s.roles[r.To], s.arguments(r))
 	if r.HasDeadline() {
 		return fmt.Sprint(line, " --command-timeout ", r.Patience)
+	}
+	if r.At < 0 {
+		return line // A clean shutdown delays the schedule, so this waits for its end.
 	}
 	return fmt.Sprint("timeout -s KILL ", r.Patience.Seconds(), " ", line)
 }
