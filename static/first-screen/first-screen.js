@@ -16,6 +16,8 @@ const allControls = 'controls';
 export class FirstScreen {
   /** The visitor has asked for the simulator for the first time. */
   offersTour = false;
+  /** @type {File | undefined} a file that was dropped here, for the simulator to open */
+  droppedFile;
 
   #screen;
   #element;
@@ -64,12 +66,23 @@ export class FirstScreen {
     });
     addEventListener('keydown', event => this.#stepByKey(event), { signal });
     listenForStrokes(this.#element, member => this.#press('split ' + member));
+    addEventListener('dragover', event => event.preventDefault(), { signal });
+    addEventListener('drop', event => this.#takeFile(event), { signal });
 
     onLanguage(code => {
       this.#episodes = new Episodes(this.#screen, code);
       this.#restored = this.#restore();
     }, signal);
     addEventListener('popstate', () => storedEntry() ? location.reload() : this.#end(), { signal });
+  }
+
+  /** @param {DragEvent} event */
+  #takeFile(event) {
+    const file = event.dataTransfer?.files[0];
+    if (!file) return;
+    event.preventDefault();
+    this.droppedFile = file;
+    this.leave().catch(error => this.#fail(error));
   }
 
   /** A failure is reported only if a press turns out to need the engine. */

@@ -22,6 +22,7 @@ import { showPlace } from './place.js';
  * @property {(intent: string) => void} perform
  * @property {(catalog: string) => void} useCatalog
  * @property {(file: Blob, name: string) => void} save
+ * @property {(file: File) => void} openFile does what dropping the file on the simulator does
  */
 /** @typedef {HostMembers & Record<string, any>} Host */
 

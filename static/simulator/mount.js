@@ -39,7 +39,7 @@ export function unmountRemoved() {
 /**
  * Resolves once a page of the site needs the simulator, which is at once unless it shows the first screen.
  * @param {Screen} screen
- * @returns {Promise<boolean>} whether to offer the guided tour
+ * @returns {Promise<FirstScreen | undefined>} the first screen, if it was shown
  */
 async function runFirstScreen(screen) {
   const element = screen.part('first-screen');
@@ -48,7 +48,7 @@ async function runFirstScreen(screen) {
 
   await first?.whenLeft;
   element?.remove();
-  return Boolean(first?.offersTour);
+  return first;
 }
 
 /**
@@ -62,7 +62,7 @@ export async function mount(root) {
 
   if (!root.querySelector('.app')) await fillMarkup(root, signal);
   const screen = new Screen(root, signal);
-  const offersTour = screen.isSitePage && await runFirstScreen(screen);
+  const first = screen.isSitePage ? await runFirstScreen(screen) : undefined;
   root.toggleAttribute('data-opens', opensAnotherRun(screen));
   const hasPreviews = screen.isSitePage && !isSingleFile && !root.hasAttribute('data-opens');
   const previews = hasPreviews ? new Previews(screen) : undefined;
@@ -74,7 +74,7 @@ export async function mount(root) {
   signal.throwIfAborted();
 
   const host = createHost(screen, engine.worker);
-  host.offersTour = offersTour;
+  host.offersTour = Boolean(first?.offersTour);
   screen.handOver();
   previews?.handOver(host);
   const unmount = engine.mount(host);
@@ -85,6 +85,8 @@ export async function mount(root) {
     if (code !== host.language) host.perform('language ' + code);
   }, signal);
   if (host.storage) watchForClass(host, screen);
+  const file = first?.droppedFile;
+  if (file) host.whenReady.then(() => host.openFile(file));
   root.dispatchEvent(new CustomEvent('etcdscope:ready', { detail: host }));
   return host;
 }

@@ -21,3 +21,16 @@ func TestAnOversizedRecordingIsRefusedUnread(t *testing.T) {
 	s.Drop(s.At("#canvas", ""), file)
 	s.See("body", "larger than a recording can be")
 }
+
+// `etcdscope cluster` tells people to drop its recordings on the home page, which they may never have seen before.
+func TestARecordingOpensFromTheFirstScreen(t *testing.T) {
+	file, err := filepath.Abs("../../internal/headless/recording/testdata/v1.rec")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := firstVisit(t, site.URL, drive.Setting{})
+	s.Drop(s.At(".first-screen", ""), file)
+	s.See("body", "Opened v1.rec")
+	s.See("#transport .time", "1.612")
+	s.becomes("n1", "down")
+}

@@ -13,7 +13,7 @@ import (
 )
 
 // ListenForFiles reads the files that are dropped on the page or chosen in a file field, and passes their names and
-// links to open. It also gives the page's scripts host.decode.
+// links to open. It also gives the page's scripts host.openFile and host.decode.
 func ListenForFiles(env *ui.Env, open func(name, fragment string)) {
 	env.On(env.Root, "dragover", func(e dom.Event) { e.PreventDefault() })
 	env.On(env.Root, "drop", func(e dom.Event) {
@@ -28,6 +28,10 @@ func ListenForFiles(env *ui.Env, open func(name, fragment string)) {
 			e.Target().Field().SetValue("") // so that the same file can be chosen again
 		}
 	})
+	env.Host.Set("openFile", env.Func(func(args []js.Value) any {
+		read(env, args[0], open)
+		return nil
+	}))
 	env.Host.Set("decode", env.Func(func(args []js.Value) any {
 		contents, err := textfile.Decode(string(dom.Bytes(args[0])))
 		if err != nil {
