@@ -30,8 +30,12 @@ func TestAResetBreaksOnlyItsOwnConnections(t *testing.T) {
 	conn.WaitForStateChange(t.Context(), connectivity.Ready)
 	c.do("run until n2.watchers == 1 within 1m")
 
+	otherMember, _ := watch(t.Context(), c.dial(1, 3), "a")
+	c.do("reset c1 n2")
+
 	check(t, c.put(c.dial(1, 2), "a", "1"))
 	must(otherClient.Recv())
+	must(otherMember.Recv())
 }
 
 func TestAWriteIsAppliedThoughItsAnswerIsDropped(t *testing.T) {
