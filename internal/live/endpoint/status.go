@@ -57,12 +57,12 @@ const (
 func unimplemented(_ any, stream grpc.ServerStream) error {
 	method, _ := grpc.MethodFromServerStream(stream)
 	reason := "etcdscope: " + api.Shorten(method) + " is not simulated"
-	switch {
-	case method == "/etcdserverpb.Maintenance/Snapshot":
+	switch method {
+	case "/etcdserverpb.Maintenance/Snapshot":
 		reason = noSnapshot
-	case method == "/etcdserverpb.Maintenance/Hash":
+	case "/etcdserverpb.Maintenance/Hash":
 		reason = noHash
-	case method == "/etcdserverpb.Maintenance/Downgrade":
+	case "/etcdserverpb.Maintenance/Downgrade":
 		reason = noDowngrade
 	}
 	return status.Error(codes.Unimplemented, reason)
