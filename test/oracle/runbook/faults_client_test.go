@@ -12,6 +12,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 	"go.uber.org/zap"
+	"google.golang.org/grpc"
 
 	"github.com/etcdscope/etcdscope/internal/testkit/faults"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
@@ -20,10 +21,12 @@ import (
 // The fault test calls etcd's Go client as etcdctl does. Starting fifty etcdctl processes would take longer than an
 // election.
 
+const dialTimeout = 2 * time.Second
+
 // connect returns a client of one member, with etcdctl's settings.
 func (r *faultRun) connect(h host) *clientv3.Client {
 	config := r.target.address(h)
-	config.DialTimeout = 2 * time.Second
+	config.DialTimeout = dialTimeout
 	config.DialKeepAliveTime = 2 * time.Second
 	config.DialKeepAliveTimeout = 6 * time.Second
 	config.Logger = zap.NewNop()
@@ -208,8 +211,26 @@ func firstEvent(ctx context.Context, c *clientv3.Client, key string) error {
 	return response.Err()
 }
 
+// lateLeases opens its first keep-alive stream a little late. The Go client checks a lease's deadline once a second,
+// starting when it opens that stream, so a TTL ends within milliseconds of a check. Without the delay, how fast the
+// first answer came would decide whether the loss is noticed at that check or a second later.
+type lateLeases struct {
+	pb.LeaseClient
+	first sync.Once
+}
+
+func (l *lateLeases) LeaseKeepAlive(ctx context.Context, options ...grpc.CallOption,
+) (pb.Lease_LeaseKeepAliveClient, error) {
+	l.first.Do(func() { time.Sleep(50 * time.Millisecond) })
+	return l.LeaseClient.LeaseKeepAlive(ctx, options...)
+}
+
 func keepAlive(ctx context.Context, c *clientv3.Client, id clientv3.LeaseID, kind faults.Kind) error {
-	lessor := clientv3.NewLease(c)
+	leases := clientv3.RetryLeaseClient(c)
+	if kind == faults.Session {
+		leases = &lateLeases{LeaseClient: leases}
+	}
+	lessor := clientv3.NewLeaseFromLeaseClient(leases, c, dialTimeout+time.Second) // the timeout that NewLease sets
 	defer func() { _ = lessor.Close() }()
 	responses, err := lessor.KeepAlive(ctx, id)
 	if err != nil {
