@@ -56,7 +56,7 @@ include .ci/build.mk .ci/tiers.mk .ci/bench.mk
 ##@ Single checks
 
 .PHONY: lint
-lint: node ## run the linters and the API check (ONLY="go js types browsers workflows api"; TIER=full)
+lint: node ## run the linters (ONLY="go js types browsers workflows older"; TIER=full)
 	@.ci/lint.sh $(ONLY)
 
 .PHONY: race

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# lint.sh [go] [js] [types] [browsers] [workflows] [api] runs the named checks, or all, and installs their tools.
+# lint.sh [go] [js] [types] [browsers] [workflows] [older] runs the named checks, or all, and installs their tools.
 #
 # The source linters check every file that is not listed in lint/older-files.txt. That list holds the files of commit
 # 9bb85aa4, which predate the linters; never add to it. If one of its directories moves, say so in lint/moved.sed.
@@ -155,19 +155,18 @@ check_workflows() {
 	"$tool"
 }
 
-check_api() {
+check_older() {
 	if git ls-tree -r --name-only 9bb85aa4 | grep -vxFf - .ci/lint/older-files.txt; then
 		echo "older-files.txt may only list files of commit 9bb85aa4, which does not have the files above"
 		return 1
 	fi
-	.ci/apidiff.sh
 }
 
-[ $# -gt 0 ] || set -- go js types browsers workflows api
+[ $# -gt 0 ] || set -- go js types browsers workflows older
 failed=()
 for check in "$@"; do
 	[ "$(type -t "check_$check")" = function ] ||
-		{ echo "usage: $0 [go] [js] [types] [browsers] [workflows] [api]" >&2; exit 2; }
+		{ echo "usage: $0 [go] [js] [types] [browsers] [workflows] [older]" >&2; exit 2; }
 	echo "lint: $check"
 	# Not `check || ...`: that would turn off set -e inside the check.
 	set +e

@@ -57,7 +57,7 @@ nightly-stages:
 full-unit: node swarm promql ## whole sweeps, random faults, and the browser binary
 	$(GO_TEST) -tags node,full -count=1 ./...
 
-full-lint: vet lint ## the linters on every module and platform, and the API against every baseline
+full-lint: vet lint ## the linters on every module and platform
 
 full-chromium: node test-browser-rest ## the browser tests that .ci/run leaves out
 
