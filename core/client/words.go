@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -121,7 +122,7 @@ func (op *Operation) ResultText() msg.Text {
 		switch {
 		case b.Count == 0:
 			return msg.New("not found, revision %d", resp.Header.Revision)
-		case b.Count == 1 && len(b.KVs) == 1 && strings.HasPrefix(b.KVs[0].Value, KubernetesProtobuf):
+		case b.Count == 1 && len(b.KVs) == 1 && strings.HasPrefix(b.KVs[0].Value, kubeapi.ProtobufPrefix):
 			return msg.New("an object of %d bytes, revision %d", len(b.KVs[0].Value), resp.Header.Revision)
 		case b.Count == 1 && len(b.KVs) == 1 && b.KVs[0].Value != "":
 			return msg.New("%s, revision %d", msg.Verbatim(api.Shorten(b.KVs[0].Value)), resp.Header.Revision)
@@ -155,6 +156,3 @@ func (op *Operation) ResultText() msg.Text {
 	}
 	return msg.New("done")
 }
-
-// KubernetesProtobuf starts the binary values that a real API server writes.
-const KubernetesProtobuf = "k8s\x00"

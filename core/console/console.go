@@ -31,7 +31,7 @@ type Console struct {
 	shells    shells
 	workloads [][]workload.Actor // of each client
 	servers   []*apiServer       // those of Kubernetes
-	explained []explained        // see explainValues; replaced, never written in place
+	explained []uint64           // see explainValues; replaced, never written in place
 	programs  programs           // what talks to them
 }
 

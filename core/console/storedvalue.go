@@ -9,16 +9,10 @@ import (
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// The simulator stores Kubernetes objects as JSON, so a Secret's data is in base64 and looks protected. A command that
-// outputs such a value gets a note, once, even if the output goes into a pipe.
+// The simulator stores Kubernetes objects other than Secrets as JSON. A command that outputs such a value gets a note,
+// once, even if the output goes into a pipe.
 
-// explained is a command that has had one of the two notes.
-type explained struct {
-	id     uint64
-	secret bool
-}
-
-// explainedMost is how many of the newest such commands are remembered.
+// explainedMost is how many of the newest commands with that note are remembered.
 const explainedMost = 64
 
 // explainValues prints the note for what a process is about to print, if one is due.
@@ -26,12 +20,11 @@ func (t turn) explainValues(p *Printed) {
 	if len(t.servers) == 0 {
 		return
 	}
-	objects, secrets := false, false
+	objects := false
 	p.values(func(key, value string) {
 		if !strings.HasPrefix(value, "{") {
 			return
 		}
-		secrets = secrets || strings.HasPrefix(key, kubeapi.Secrets.Prefix())
 		objects = objects || slices.ContainsFunc(kubeapi.AllResources(), func(r kubeapi.Resource) bool {
 			return r < kubeapi.CustomResourceDefinitions && strings.HasPrefix(key, r.Prefix()) // the others are JSON
 		})
@@ -40,16 +33,12 @@ func (t turn) explainValues(p *Printed) {
 		return
 	}
 	by := t.jobOf(p.ID)
-	if slices.Contains(t.explained, explained{by.id, true}) || slices.Contains(t.explained, explained{by.id, secrets}) {
+	if slices.Contains(t.explained, by.id) {
 		return
 	}
-	t.explained = append(slices.Clone(t.explained[max(len(t.explained)-explainedMost, 0):]), explained{by.id, secrets})
+	t.explained = append(slices.Clone(t.explained[max(len(t.explained)-explainedMost, 0):]), by.id)
 	note := msg.New("The simulator stores Kubernetes objects as JSON. In real etcd they are binary protobuf")
-	if secrets {
-		note = msg.New("The simulator stores Secrets as JSON, with their data in base64. Real etcd holds a password in " +
-			"the clear, where grep finds it, unless encryption at rest is on")
-	}
-	t.printShell(by, shellText{notes: []msg.Text{note}, caution: secrets}, false)
+	t.printShell(by, shellText{notes: []msg.Text{note}}, false)
 }
 
 // values visits the keys and values in what has been received.

@@ -49,7 +49,7 @@ func (j *Judge) Learned(v *kubeapi.View) {
 const judgedMost = 1 << 12
 
 func seen(o *kubeapi.Object, deleted bool) check.Seen {
-	return check.Seen{Key: o.Key(), Value: o.Text, Revision: o.Version, Deleted: deleted}
+	return check.Seen{Key: o.Key(), Value: o.Stored(), Revision: o.Version, Deleted: deleted}
 }
 
 // question is a request to an API server whose answer is judged.

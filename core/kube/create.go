@@ -89,7 +89,7 @@ func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
 		s.call(c, stepDryCreate, rangeOne(o.Key()), out)
 		return
 	}
-	txn := compare(o.Key(), 0, api.Put{Key: o.Key(), Value: o.Text})
+	txn := compare(o.Key(), 0, api.Put{Key: o.Key(), Value: o.Stored()})
 	txn.Failure = nil
 	s.transact(now, c, stepCreated, txn, out)
 }

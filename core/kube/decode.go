@@ -19,7 +19,12 @@ const encryptedPrefix = "k8s:enc:"
 // decode returns the object in a value, or the decoder's error.
 func decode(of kubeapi.Type, kv *mvcc.KeyValue) (o *kubeapi.Object, wrong string) {
 	o, err := of.Read(kv.Value, kv.ModRevision)
-	if trimmed := strings.TrimSpace(kv.Value); err == nil && (strings.HasPrefix(trimmed, "{") || trimmed == "null") {
+	trimmed := strings.TrimSpace(kv.Value)
+	isProtobuf := of.Resource == kubeapi.Secrets && strings.HasPrefix(kv.Value, kubeapi.ProtobufPrefix)
+	if err != nil && isProtobuf {
+		return nil, err.Error()
+	}
+	if err == nil && (isProtobuf || strings.HasPrefix(trimmed, "{") || trimmed == "null") {
 		o.Astray = o.Key() != kv.Key
 		return o, ""
 	}

@@ -16,7 +16,7 @@
 //
 // What it leaves out: authentication and authorization, admission but for namespaces, priority and fairness, other
 // versions of the API than the stored one, and the fields that are managed by several. An object is stored as JSON, not
-// as protobuf.
+// as protobuf, unless it is a Secret.
 //
 // Reference: k8s.io/apiserver v0.36 and v0.37.
 //

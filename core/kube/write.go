@@ -117,7 +117,7 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 		w.next, v = c.change(c.target(now, s.seed, s.host))
 	}
 	key := c.req.Type().Key(c.req.Namespace, c.req.Name)
-	same := w.phase != removing && v == (verdict{}) && w.state != nil && w.next.Text == w.state.Text
+	same := w.phase != removing && v == (verdict{}) && w.state != nil && w.next.Stored() == w.state.Stored()
 	switch {
 	case (v != (verdict{}) || same) && !w.current:
 		s.call(c, stepFetched, c.object(), out) // it may be the cache's fault
@@ -134,7 +134,7 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 		if w.state != nil {
 			version = w.state.Version
 		}
-		s.commit(now, c, compare(key, version, api.Put{Key: key, Value: w.next.Text}), out)
+		s.commit(now, c, compare(key, version, api.Put{Key: key, Value: w.next.Stored()}), out)
 	}
 }
 

@@ -1,6 +1,8 @@
 package kubeapi
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/text"
 )
@@ -12,7 +14,7 @@ type Object struct {
 	Name      string
 	UID       string
 	Version   int64  // metadata.resourceVersion: the revision of etcd that wrote it; 0: it has not been written
-	Text      string // what lies in etcd: JSON without the resourceVersion
+	Text      string // JSON without the resourceVersion; see Stored
 	Labels    []Label
 	Owner     Owner
 	Deleting  bool   // it has a deletionTimestamp
@@ -22,6 +24,8 @@ type Object struct {
 	Astray    bool   // it lies in etcd under a key that is not Key: somebody else has written it
 
 	Custom *Definition // of a custom resource
+
+	stored string // the value that a Secret was read from
 }
 
 // Owner is the controller that an object belongs to, by its ownerReferences. The zero Owner is nobody.
@@ -42,13 +46,43 @@ func (o *Object) JSON() json.Value {
 	return v
 }
 
+// Stored returns the object's value in etcd.
+func (o *Object) Stored() string {
+	switch {
+	case o.Resource != Secrets:
+		return o.Text
+	case o.stored != "":
+		return o.stored
+	}
+	v, _ := json.Parse(o.Text) // it was JSON when the object was read
+	return encodeSecret(v)
+}
+
 // ReadObject reads what lies in etcd, or what a client sent: then Version is 0, and a resourceVersion in it is ignored.
 func ReadObject(r Resource, text string, version int64) (*Object, error) {
+	if r == Secrets && version != 0 {
+		return readSecret(text, version)
+	}
 	v, err := json.Parse(text)
 	if err != nil {
 		return nil, err
 	}
 	return objectOf(r, v, text, version), nil
+}
+
+// readSecret reads a stored Secret. Like the real API server, it accepts one that somebody has stored as JSON.
+func readSecret(stored string, version int64) (*Object, error) {
+	decode := json.Parse
+	if strings.HasPrefix(stored, ProtobufPrefix) {
+		decode = decodeSecret
+	}
+	v, err := decode(stored)
+	if err != nil {
+		return nil, err
+	}
+	o := objectOf(Secrets, v, v.Compact(), version)
+	o.stored = stored
+	return o, nil
 }
 
 func objectOf(r Resource, v json.Value, text string, version int64) *Object {

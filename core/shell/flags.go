@@ -43,7 +43,7 @@ func usageOf(name string) string { return "Use: " + findFilter(name).usage }
 
 // filters are all there are. How many of a program's flags there are is in usage, for the refusal of others.
 var filters = [...]filter{
-	{"grep", true, "grep [-E -F -o -v -i -c -n -w -x -q -r -l -h -H] [-A N] [-B N] [-C N] [-m N] [-e] PATTERN"},
+	{"grep", true, "grep [-E -F -a -o -v -i -c -n -w -x -q -r -l -h -H] [-A N] [-B N] [-C N] [-m N] [-e] PATTERN"},
 	{"egrep", true, "egrep [-o -v -i -c -n -w -x -q] PATTERN"},
 	{"fgrep", true, "fgrep [-o -v -i -c -n -w -x -q] TEXT"},
 	{"cut", true, "cut -d C -f LIST [-s], cut -c LIST"},

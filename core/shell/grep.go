@@ -22,6 +22,7 @@ type search struct {
 
 	label string // the name before each line of the current file, if any
 	out   strings.Builder
+	err   strings.Builder
 }
 
 // grepPlain are the letters of grep's flags without a value.
@@ -58,7 +59,7 @@ func grepFiles(f flags, files []operand) result {
 		}
 	}
 	if !s.has('q') {
-		r.out = s.out.String()
+		r.out, r.err = s.out.String(), s.err.String()
 	}
 	for _, p := range s.patterns {
 		if err := p.Err(); err != nil {
@@ -163,6 +164,8 @@ func (s *search) searchFile(file operand) bool {
 	case s.has('c'):
 		s.printLabel(":")
 		s.out.WriteString(strconv.Itoa(len(selected)) + "\n")
+	case len(selected) > 0 && !s.has('a') && strings.Contains(file.text, "\x00"):
+		s.err.WriteString("grep: " + name + ": binary file matches\n")
 	default:
 		s.printSelected(lines, selected)
 	}

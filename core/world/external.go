@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
@@ -35,7 +36,7 @@ func writesKubernetesObject(call api.Call) bool {
 		return false
 	}
 	put, isPut := txn.Success[0].(api.Put)
-	return isPut && strings.HasPrefix(put.Value, client.KubernetesProtobuf)
+	return isPut && strings.HasPrefix(put.Value, kubeapi.ProtobufPrefix)
 }
 
 func (w *World) commandRPC(c script.RPC) error {

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/pb"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
@@ -14,7 +13,7 @@ import (
 // Field returns the first number or plain string with a name in a stored object, or "". The spec precedes the status.
 // A real API server's objects have none: the only JSON in them is an annotation, which may be out of date.
 func Field(object, name string) string {
-	if strings.HasPrefix(object, client.KubernetesProtobuf) {
+	if strings.HasPrefix(object, kubeapi.ProtobufPrefix) {
 		return ""
 	}
 	_, rest, _ := strings.Cut(object, `"`+name+`":`)
@@ -25,7 +24,7 @@ func Field(object, name string) string {
 func objectStatus(key, object string) string {
 	is := func(r kubeapi.Resource) bool { return strings.HasPrefix(key, r.Prefix()) }
 	field := func(name string) string { return Key(Field(object, name)) }
-	message, isReal := strings.CutPrefix(object, client.KubernetesProtobuf)
+	message, isReal := strings.CutPrefix(object, kubeapi.ProtobufPrefix)
 	switch {
 	case isReal && is(kubeapi.Deployments):
 		return realDeploymentStatus([]byte(message))
