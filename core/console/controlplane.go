@@ -30,7 +30,8 @@ func (c *Console) MissingParts(start script.ControlPlaneStart) (commands []scrip
 	for _, kind := range []actors.Kind{actors.Manager, actors.Scheduler, actors.Kubelet} {
 		if !c.HasController(kind) {
 			reports := script.Reports(kind.Reportable(actors.Reports(start.Reports)))
-			commands = append(commands, script.ControllerAdd{Kind: kind.String(), Nodes: script.Nodes, Reports: reports})
+			commands = append(commands, script.ControllerAdd{Kind: kind.String(), Nodes: script.Nodes,
+				Elect: script.Elects(kind.String()), Reports: reports})
 		}
 	}
 	return commands

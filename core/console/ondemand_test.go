@@ -114,7 +114,7 @@ func TestComponentsWriteEventsOnRequest(t *testing.T) {
 			"  Type    Reason     Age   From               Message\n" +
 			"  ----    ------     ----  ----               -------\n" +
 			"  Normal  Scheduled  8s    default-scheduler  Successfully assigned default/web to node2\n"},
-		{nil, "kubectl delete pod web; " + reasons + "web", "…Scheduled Pulled Created Started Killing"},
+		{nil, "kubectl delete pod web; sleep 1; " + reasons + "web", "…Scheduled Pulled Created Started Killing"},
 		{nil, apply("{apiVersion: v1, kind: Pod, metadata: {name: gpu}, spec: {nodeSelector: {gpu: a100}, " +
 			"containers: [{name: c, image: nginx}]}}"), "pod/gpu created\n"},
 		{nil, "kubectl events --types=Warning --no-headers",

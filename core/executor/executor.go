@@ -159,7 +159,7 @@ func (x *Executor) expect(s script.Expect) {
 func (x *Executor) typed(s script.Do) {
 	id := x.run.World().Console().Commands() + 1
 	_, waits := s.Command.(script.Shell)
-	if _, answers := s.Command.(script.Password); answers {
+	if typed, is := s.Command.(script.Password); is && typed.StandIn == "" {
 		id = x.prompted
 		waits = id != 0
 	}

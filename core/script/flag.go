@@ -17,6 +17,8 @@ type flag struct {
 	want    string   // what is expected as the value
 	choices []string // of aChoice
 	other   string   // another spelling
+
+	mayBeOn bool // it is a switch that can be on by default, so --NAME=false means something
 }
 
 // flags has every flag of the language. A flag means the same wherever it stands; which verb takes it is in the table
@@ -64,6 +66,7 @@ var flags = [...]flag{
 	{name: "--skip-hash-check"},
 	{name: "--user", kind: aText, want: msg.Mark("a user and a password, such as mina:fern")},
 	{name: "--new-user-password", kind: aText, want: msg.Mark("a password")},
+	{name: "--stand-in", kind: aText, want: msg.Mark("a password")},
 	{name: "--no-password"}, {name: "--detail"},
 	{name: "--bump-revision", kind: aNumber, want: msg.Mark("a number of revisions")},
 	{name: "--mark-compacted"},
@@ -76,7 +79,7 @@ var flags = [...]flag{
 	{name: "--size", kind: aNumber, want: msg.Mark("a number of bytes")},
 	{name: "--resource-version", kind: aNumber, want: msg.Mark("a resourceVersion")},
 	{name: "--namespace", kind: aText, want: msg.Mark("the name of a namespace"), other: "-n"},
-	{name: "--list-first"}, {name: "--elect"}, {name: "--events"}, {name: "--register-nodes"},
+	{name: "--list-first"}, {name: "--elect", mayBeOn: true}, {name: "--events"}, {name: "--register-nodes"},
 	{name: "--event-ttl", kind: aTime, want: msg.Mark("a duration such as 1h")},
 	{name: "--nodes", kind: aText, want: msg.Mark("names such as node1,node2")},
 	{name: "--timeout", kind: aTime, want: msg.Mark("a duration such as 30s")},
@@ -109,6 +112,8 @@ type option struct {
 	text   string
 	number int64 // of aNumber, aShare, aLease, aTime (in µs), and of aChoice which of the choices
 	col    int
+
+	isOff bool // see flag.mayBeOn
 }
 
 // options are the flags of a line.
@@ -170,6 +175,8 @@ func (r *reader) options(verb string, takes []string) options {
 		switch {
 		case !known:
 			list = append(list, option{col: w.col}) // no name: what is wrong is not a value
+		case off && f.mayBeOn:
+			list = append(list, option{name: f.name, col: w.col, isOff: true})
 		case !off:
 			list = append(list, r.option(f, w.col))
 		}

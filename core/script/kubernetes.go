@@ -81,6 +81,10 @@ const Nodes = "node1,node2,node3"
 // Controllers are the kinds of ControllerAdd.
 var controllers = [...]string{"controller-manager", "scheduler", "kubelet"}
 
+// Elects reports whether a kind of controller takes part in a leader election by default. kube-controller-manager and
+// kube-scheduler have --leader-elect=true, even where there is only one of each.
+func Elects(kind string) bool { return kind != "kubelet" }
+
 // RequestsAdd lets a client ask an API server for one thing at a steady rate.
 type RequestsAdd struct {
 	Verb      string // one of requestVerbs
@@ -145,7 +149,10 @@ func (c ControllerAdd) String() string {
 	if c.Nodes != Nodes {
 		s += flagText("nodes", c.Nodes)
 	}
-	return s + flagIf("elect", c.Elect) + c.Reports.flags() + c.Flagged.String()
+	if c.Elect != Elects(c.Kind) {
+		s += " --elect=" + strconv.FormatBool(c.Elect)
+	}
+	return s + c.Reports.flags() + c.Flagged.String()
 }
 
 func (c RequestsAdd) String() string {
@@ -262,7 +269,11 @@ func (r *reader) eventTTL(o options) sim.Time {
 
 func (r *reader) controller(o options, to Flagged) ControllerAdd {
 	c := ControllerAdd{Kind: r.oneOf(msg.Mark("controller"), controllers[:]), Nodes: cmp.Or(o.text("--nodes"), Nodes),
-		Elect: o.has("--elect"), Flagged: to, Reports: reportsOf(o)}
+		Flagged: to, Reports: reportsOf(o)}
+	c.Elect = Elects(c.Kind)
+	if o.has("--elect") {
+		c.Elect = !o.find("--elect").isOff
+	}
 	switch {
 	case c.Reports.Events && c.Kind == "controller-manager":
 		r.fail(o.find("--events").col,

@@ -214,7 +214,8 @@ func (r *reader) build(verb string, o options) Command {
 	case "shell":
 		return Shell{Text: r.text(msg.Mark("the commands to run")), Client: Name(o.text("--client"))}
 	case "password":
-		return Password{Text: r.text(msg.Mark("a password")), Client: Name(o.text("--client"))}
+		return Password{Text: r.text(msg.Mark("a password")), Client: Name(o.text("--client")),
+			StandIn: o.text("--stand-in")}
 	case "compactor stop":
 		return CompactorStop{Name(o.text("--client"))}
 	case "register":

@@ -9,14 +9,24 @@ import (
 )
 
 // Password is a line typed at the password prompt of an etcdctl that runs in a client's shell.
+//
+// With StandIn, it answers no prompt. It says that Text is the password for which that stand-in was typed, so that a
+// command can spell it out from then on.
 type Password struct {
-	Text   string
-	Client Name
+	Text    string
+	Client  Name
+	StandIn string
 }
 
 func (Password) command() {}
 
-func (c Password) String() string { return "password " + quote(c.Text) + flagName("client", c.Client) }
+func (c Password) String() string {
+	text := "password " + quote(c.Text)
+	if c.StandIn != "" {
+		text += " --stand-in " + quote(c.StandIn)
+	}
+	return text + flagName("client", c.Client)
+}
 
 // login reads --user and --password (global.go, authCfgFromCmd). The Go client ignores either one without the other.
 func (v *invocation) login() (user, password string) {

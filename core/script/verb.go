@@ -396,9 +396,10 @@ var verbs = [...]Verb{
 		Examples: []string{"role revoke-permission shop /shop/ --prefix"},
 		args:     []kind{aText, aKey, aKey}, flags: []string{"--prefix", "--from-key"},
 	}, {
-		Name: "password", Category: access, Usage: "password TEXT [--client c1]",
-		Help:     msg.Mark("Answers the password prompt of an etcdctl in a shell. In the console, type only the password."),
-		Examples: []string{"password fern"}, args: []kind{aText}, flags: []string{"--client"},
+		Name: "password", Category: access, Usage: "password TEXT [--stand-in TEXT] [--client c1]",
+		Help: msg.Mark("Answers the password prompt of an etcdctl in a shell. In the console, type only the password, " +
+			"and the run gets a stand-in for it. With --stand-in, it only says which password that stand-in replaced."),
+		Examples: []string{"password fern"}, args: []kind{aText}, flags: []string{"--stand-in", "--client"},
 	}, {
 		Name: "crash", Category: Processes, Usage: "crash MEMBER [--torn] [--drop]",
 		Help: msg.Mark("Crashes a member, which loses its in-memory state and any writes not yet synced to disk. With " +
@@ -515,8 +516,8 @@ var verbs = [...]Verb{
 		args: []kind{aPlace, aArrow, aPlace, aLatency},
 	}, {
 		Name: "heal", Category: Network, Usage: "heal",
-		Help: msg.Mark("Heals all partitions and restores all cut links. This takes effect at once, " +
-			"unless tcp-backoff is set."),
+		Help: msg.Mark("Heals all partitions and restores all cut links. Members hear from each other again when TCP " +
+			"next retransmits, or at once with tcp-backoff=false."),
 		Examples: []string{"heal"},
 	}, {
 		Name: "reset", Category: Network, Usage: "reset CLIENT [MEMBER]",
@@ -625,14 +626,14 @@ var verbs = [...]Verb{
 		Examples: []string{"informer resume", "informer resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller add", Category: Kubernetes,
-		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect] [--events] " +
+		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect=false] [--events] " +
 			"[--register-nodes] [--server a1] [--client c1]",
 		Help: msg.Mark("Starts a Kubernetes component: the controller manager creates pods for Deployments, the scheduler " +
 			"assigns " +
-			"them to nodes, and the kubelet runs them. With --elect, only the replica that holds the Lease is active. " +
-			"With --events, the scheduler or kubelet writes Events. With --register-nodes, the kubelet creates its Nodes " +
-			"and renews their Leases."),
-		Examples: []string{"controller add controller-manager", "controller add scheduler --elect --client c2",
+			"them to nodes, and the kubelet runs them. The first two work only while they hold their leader election " +
+			"Lease, unless you give --elect=false. With --events, the scheduler or kubelet writes Events. With " +
+			"--register-nodes, the kubelet creates its Nodes and renews their Leases."),
+		Examples: []string{"controller add controller-manager", "controller add scheduler --client c2",
 			"controller add kubelet --nodes node1", "controller add kubelet --events --register-nodes"},
 		args:  []kind{aController},
 		flags: []string{"--nodes", "--elect", "--events", "--register-nodes", "--server", "--client"},
@@ -680,9 +681,9 @@ var verbs = [...]Verb{
 		Examples: []string{"requests remove", "requests remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "config", Category: Scripting, Usage: "config KEY=VALUE …",
-		Help: msg.Mark("Configures the run. It must be the first line of the script. The default preset, " +
-			"article, has fast elections. Use preset=etcd for etcd's own timeouts."),
-		Examples: []string{"config members=3 clients=2 preset=article seed=7"},
+		Help: msg.Mark("Configures the run. It must be the first line of the script. Without it, a run has three " +
+			"members of the latest etcd, with etcd's default flags."),
+		Examples: []string{"config members=5 clients=2 seed=7"},
 	}, {
 		Name: "run", Category: Scripting,
 		Usage: "run TIME, or run until leader|quiet|done|mark KIND [within TIME], " +

@@ -102,6 +102,10 @@ func (w *World) dispatch(c script.Command) error {
 		return w.commandDropNext(c)
 	case script.AutoCompact:
 		return w.commandAutoCompact(c)
+	case script.Password:
+		if c.StandIn != "" {
+			return w.commandStandIn(c)
+		}
 	case script.ExpireTokens:
 		return w.commandExpireTokens(c)
 	case script.Place:

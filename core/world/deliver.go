@@ -91,7 +91,7 @@ func (w *cluster) relay(p *journal.Packet) {
 	if w.member(p.From).Up() && (!p.Refused() || w.newConnectionFails(p.To, p.From) == nil) {
 		w.net.idle[p.To.Number()] |= p.From.Bit()
 	}
-	w.atMember(p.To, func(m *etcd.Member, out *etcd.Output) { m.Receive(w.now, p.Payload, nil, out) })
+	w.atMember(p.To, func(m *etcd.Member, out *etcd.Output) { m.Receive(w.now, w.withStandIn(p), nil, out) })
 }
 
 // deliverToNobody is what a machine does whose process is down with what other members send.

@@ -39,6 +39,9 @@ func (w *World) Hash() uint64 {
 	}
 	h = rng.Optional(h, rng.Name("pids"), uint64(w.pids))
 	h = rng.Optional(h, rng.Name("compacting"), rng.Bit(w.compacting))
+	for _, known := range w.standIns {
+		h = rng.Mix(h, rng.Name(known.String()))
+	}
 	for _, until := range w.net.lines {
 		h = rng.Fold(h, uint64(until))
 	}

@@ -83,6 +83,7 @@ var notHashed = map[string]string{
 	"console.shells.jobs[].prompt":  "what has been typed at it is folded, and the rest follows from the job's line",
 	"changed":                       "scratch", "remote": "scratch", "console.explained": "looked at only",
 	"starting":   "nil between turns",
+	"standIns":   "by their text",
 	"handshakes": "follow from the files at the time of each connection",
 	"callers":    "follow from the commands and the files",
 

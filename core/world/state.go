@@ -29,9 +29,10 @@ type state struct {
 	table *hosts.Table // the machines' addresses and ports under hosts=; otherwise nil
 	files files.Files  // beside the directories that members use
 
-	// Both are replaced, never written in place.
+	// These are replaced, never written in place.
 	handshakes []Handshake
 	callers    []caller
+	standIns   []script.Password
 
 	members  []*etcd.Member
 	clients  []*client.Client            // behind those of the run's clients those of its API servers

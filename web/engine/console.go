@@ -235,6 +235,7 @@ func (e *Engine) give(c script.Command) error {
 	e.playout.faulted = e.playout.faulted || e.isFaultOrRepair(c) // A fault that is refused must not play either.
 	branches, _ := e.run.Forks()
 	done := e.yieldTo(c)
+	e.revealPasswords(c)
 	last := e.run.World().Console().Commands()
 	working := e.workingMembers()
 	if err := e.run.Do(c); err != nil && !done {

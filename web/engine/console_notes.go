@@ -24,7 +24,7 @@ type notes struct {
 
 // oncePerRun are parts of the notes that nearly every command of a tutorial would repeat.
 var oncePerRun = []string{"version 3 is the only API", "ends with a backslash", "sudo was ignored",
-	"Passwords are not secret", "The Access view"}
+	"Passwords in commands", "The Access view"}
 
 // afterUsage is part of the note that etcdctl's usage text would scroll out of sight.
 const afterUsage = "etcdctl no longer has this command"

@@ -27,17 +27,24 @@ func (e *Engine) typePassword(text string) {
 		e.awaited = append(e.awaited, id)
 		e.playout.expected = append(e.playout.expected, id)
 	}
-	e.do(script.Password{Text: password})
+	e.do(e.passwordKey.For(e.run.World(), password))
 	if more {
 		e.input(rest, true)
 	}
 }
 
+// revealPasswords lets a command spell out a password that was typed at a prompt earlier.
+func (e *Engine) revealPasswords(c script.Command) {
+	for _, revealed := range e.passwordKey.Revealed(e.run.World(), c) {
+		_ = e.run.Do(revealed) // It fails only in a run that has ended, as the command then does.
+	}
+}
+
 // notePassword is called after a command has been typed. The address bar has the run's link even if nobody shares it.
 func (e *Engine) notePassword(c script.Command) {
-	if e.wantsPassword() || cmdtext.HasPassword(c.String()) {
-		e.printNote(wire.LineNote, msg.New("Passwords are not secret here: they become part of this run and of its link. "+
-			"Use made-up ones"))
+	if cmdtext.HasPassword(c.String()) {
+		e.printNote(wire.LineNote, msg.New("Passwords in commands are not secret: they become part of this run and of "+
+			"its link. Use made-up ones"))
 	}
 }
 

@@ -18,7 +18,7 @@ func TestPasswordPrompts(t *testing.T) {
 			"etcdctl --user root get image", "\x03", "etcdctl --user root get image", "crash n1")
 		got := typeLines(t, lines...)
 		for part, want := range map[string]int{"User root created": 1, "passwords are different": 1, "out OK": 1,
-			"exit code 130": 1, "invalid user ID or password": 1, "Passwords are not secret": 1, "two words": 0} {
+			"exit code 130": 1, "invalid user ID or password": 1, "are not secret": 0, "two words": 0} {
 			if n := strings.Count(got, part); n != want {
 				t.Errorf("%q appears %d times, want %d:\n%s", part, n, want, got)
 			}

@@ -11,8 +11,9 @@ type Tick struct {
 	Memory  int64 // with Full: the bytes that a run may take on this device, unless it says otherwise; 0: the default
 
 	NoTables bool // the page shows neither a detail table nor the events, so frames leave them out
-	Latest   bool // in the first tick: the first run uses the latest etcd. An embed leaves it unset, and keeps 3.6
 	Page     bool // in the first tick: the host is the full page, which opens on the example and has sliders
+
+	PasswordKey [2]uint64 // in the first tick: the browser's secret, from which stand-ins for passwords are derived
 
 	Feed *Feed
 }

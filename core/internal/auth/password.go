@@ -5,8 +5,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 )
 
-// Nothing here is secret, since a run contains its passwords. A hash only has to tell them apart, and to make a log
-// entry as long as bcrypt's would.
+// Nothing here is secret, since a run contains its passwords or their stand-ins. A hash only has to tell them apart,
+// and to make a log entry as long as bcrypt's would.
 const (
 	maxPassword = 72 // bytes that bcrypt reads
 	hashLength  = 80 // of bcrypt's result in base64
@@ -42,6 +42,20 @@ func (s *Store) CheckPassword(name, password string) string {
 		return api.ErrAuthFailed
 	}
 	return ""
+}
+
+// HasPassword reports whether any user has a password.
+func (s *Store) HasPassword(password string) bool {
+	if s == nil {
+		return false
+	}
+	secret := hash(password)
+	for i := range s.users {
+		if s.users[i].secret == secret {
+			return true
+		}
+	}
+	return false
 }
 
 func hash(password string) string {

@@ -19,9 +19,12 @@ var passwordSigns = regexp.MustCompile(`(?i)passw(or)?d|PRIVATE KEY|` + // flags
 // noise removes a harmless flag, and line continuations as typed and as stored.
 var noise = strings.NewReplacer("--no-password", "", "\\\n", " ", `\\\n`, " ")
 
+// standInLine answers a prompt with what package standin has made of a password, which gives nothing away.
+var standInLine = regexp.MustCompile(`(?m)^password hidden-[0-9a-f]{16}-*$`)
+
 // HasPassword reports whether some commands seem to contain a password or a private key.
 func HasPassword(commands string) bool {
-	return passwordSigns.MatchString(noise.Replace(commands))
+	return passwordSigns.MatchString(standInLine.ReplaceAllString(noise.Replace(commands), ""))
 }
 
 // LinkHasPassword is HasPassword for the run in a link's fragment.

@@ -116,6 +116,7 @@ func (l *loop) send(now float64) {
 	l.feed = nil
 	if l.seq == 1 {
 		t.Memory, t.Page = thisDevice().memoryBudget(), l.env.Options.Storage // An embed has no storage.
+		t.PasswordKey = passwordKey(l.env)
 	} else if !l.idle {
 		t.Elapsed = int64(min(longestTick, max(0, (now-l.sentAt)*1000)))
 	}
