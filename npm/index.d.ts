@@ -8,7 +8,7 @@ export function define(site: string | URL): Promise<void>;
 export interface RunSettings {
   /** A CSS selector. Other blocks get no Run. */
   blocks?: string;
-  /** The cluster's settings, such as "members=5 version=3.7". */
+  /** The cluster's settings, such as "members=5 version=3.6". */
   config?: string;
   /** Hidden commands that run first, one to a line. */
   setup?: string;

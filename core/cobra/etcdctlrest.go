@@ -361,11 +361,8 @@ var etcdctlRest = [...]Command{
 	},
 }
 
-// Operations is what etcdctl's txn reads its operations with: a program without a name, with the commands put, get and
-// del (txn_command.go, parseRequestUnion).
-func Operations() *Program { return OperationsOf(version.Etcd36) }
-
-// OperationsOf is Operations for any version of etcd.
+// OperationsOf is what etcdctl's txn reads its operations with: a program without a name, with the commands put, get
+// and del (txn_command.go, parseRequestUnion).
 func OperationsOf(v version.Etcd) *Program {
 	p := ToolOf("etcdctl", v)
 	var sub []Command

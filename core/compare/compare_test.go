@@ -42,7 +42,7 @@ func figure(c *compare.Comparison, name string) (values []int64) {
 }
 
 func twoCrashes() compare.Variant {
-	return with(compare.Variant{Config: config.Default()}, "at 3s put a 1 --endpoint n1", "at 1s crash n2",
+	return with(compare.Variant{Config: config.Default()}, "at 6s put a 1 --endpoint n1", "at 1s crash n2",
 		"at 2s crash n3")
 }
 
@@ -108,8 +108,8 @@ func TestWhatIsNoChange(t *testing.T) {
 
 // TestWhatIsLost: a write at a leader that is cut off is overwritten.
 func TestWhatIsLost(t *testing.T) {
-	base := with(compare.Variant{Config: config.Default()}, "at 1001ms put a 1 --endpoint n3")
-	c := finished(base, with(base, "at 1s split n3,c1 | n1,n2,c2", "at 3s heal"))
+	base := with(compare.Variant{Config: config.Default()}, "at 0s timeout n3", "at 1001ms put a 1 --endpoint n3")
+	c := finished(base, with(base, "at 1s split n3,c1 | n1,n2,c2", "at 4s heal"))
 	if got := figure(c, "Log entries overwritten"); got[0] != 0 || got[1] != 1 {
 		t.Errorf("overwritten: %v, want 0 and 1", got)
 	}

@@ -24,10 +24,10 @@ import (
 type Config struct {
 	Members int    // 1 to 9; default 3
 	Clients int    // 1 to 4; default 2
-	Preset  string // of times: see Presets; default "article"
+	Preset  string // of times: see Presets; default "etcd"
 	Seed    uint64 // all chance; default 1
 	Off     rule.Set
-	Version version.Etcd // default 3.6
+	Version version.Etcd // default 3.7
 	Hosts   Hosts        // what is on the machines at the start
 
 	Placement Placement // of the machines in data centers
@@ -41,7 +41,7 @@ type Config struct {
 	AutoCompaction compact.Setting // --auto-compaction-mode and -retention; the zero one is etcd's default, off
 	ProgressNotify sim.Time        // --watch-progress-notify-interval; 0 is etcd's default, ten minutes
 	SharedPort     bool            // answers go ahead of watches, as where gRPC shared its port with HTTP; see core/world
-	TCPBackoff     bool            // a healed link between members stays silent until TCP tries again
+	TCPBackoff     bool            // a healed link between members stays silent until TCP tries again; see WithPreset
 
 	// Flags are etcd's own flags, for all members or for one. They take precedence over the fields above.
 	Flags script.EtcdFlags
@@ -56,103 +56,6 @@ type Config struct {
 	// Memory is how many bytes the page may take for the run; 0: DefaultMemory. It belongs to the machine, not to the run:
 	// nothing that happens depends on it, and links leave it out. See run.Run.Thin.
 	Memory int64
-}
-
-// Preset is a set of times: how fast network and disks are, and how the members' timers are set.
-type Preset struct {
-	Name, Text    string
-	Tick          sim.Time // --heartbeat-interval
-	ElectionTicks int      // --election-timeout in ticks
-	ApplyCost     sim.Time
-	WriteCost     sim.Time // of the disk, for each entry of a batch
-	DiskRate      int      // bytes per microsecond that it writes
-	IOPS          int      // fsyncs a second that it allows; 0: any number
-	Costs         Costs
-	Peer, Client  []sim.Quantile // one-way latency
-	Fsync         []sim.Quantile
-
-	Textbook       bool // see etcd.Config
-	HeartbeatTicks int  // ticks between heartbeats; 0 means one, as in etcd
-}
-
-// Presets are the choices, the default first. Each says where its figures come from.
-var Presets = []Preset{
-	{
-		// The article: elections in 150–300 ms, a write of 5 + 10 + 5 + 5 ms with a p99 of 100 ms, which here is the disk's,
-		// and about 5,000 writes a second at the most, since a disk of so many operations a second takes each entry of a
-		// batch. etcd wants an election timeout of at least five heartbeats, hence 30 ms. What it promises is measured by
-		// etcdscope article.
-		Name: "article",
-		Text: msg.Mark("short timeouts, so things happen quickly: elections in 150–300 ms, writes in about 25 ms"),
-		Tick: 30 * sim.Millisecond, ElectionTicks: 5, ApplyCost: 20, WriteCost: 170, DiskRate: 100,
-		Costs: Costs{Write: 30, Read: 25, Forward: 20, Flush: 500, Message: 550, Byte: 700},
-		Peer: []sim.Quantile{{PPM: 0, At: 1_500}, {PPM: 100_000, At: 2_300}, {PPM: 900_000, At: 2_700},
-			{PPM: 990_000, At: 4_500}, {PPM: 1_000_000, At: 8_000}},
-		Client: []sim.Quantile{{PPM: 0, At: 4_500}, {PPM: 100_000, At: 4_800}, {PPM: 900_000, At: 5_200},
-			{PPM: 990_000, At: 8_000}, {PPM: 1_000_000, At: 12_000}},
-		Fsync: []sim.Quantile{{PPM: 0, At: 7_000}, {PPM: 100_000, At: 8_500}, {PPM: 500_000, At: 9_500},
-			{PPM: 960_000, At: 11_000}, {PPM: 982_000, At: 60_000}, {PPM: 990_000, At: 88_000}, {PPM: 1_000_000, At: 110_000}},
-	},
-	{
-		// etcd's defaults (embed/config.go), an SSD and a data centre's network (op-guide/performance.md): a lone client gets
-		// about 600 writes a second of 1.6 ms, a thousand of them 45,000 of 22 ms, because a member's processor takes 20 µs
-		// for each.
-		Name: "etcd", Text: msg.Mark("etcd's defaults in one data center: heartbeats every 100 ms, elections after 1–2 s"),
-		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
-		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
-		Peer: []sim.Quantile{{PPM: 0, At: 80}, {PPM: 500_000, At: 120}, {PPM: 990_000, At: 400},
-			{PPM: 1_000_000, At: 3_000}},
-		Client: []sim.Quantile{{PPM: 0, At: 80}, {PPM: 500_000, At: 130}, {PPM: 990_000, At: 380},
-			{PPM: 1_000_000, At: 4_000}},
-		Fsync: []sim.Quantile{{PPM: 0, At: 250}, {PPM: 500_000, At: 650}, {PPM: 900_000, At: 1_000},
-			{PPM: 990_000, At: 4_000}, {PPM: 1_000_000, At: 10_000}},
-	},
-	{
-		// No two members are close, unlike in a run with sites. The timers follow etcd's tuning page (tuning.md).
-		Name: "wan",
-		Text: msg.Mark("every member 140 ms (round trip) from every other: heartbeats every 300 ms, elections after 3–6 s"),
-		Tick: 300 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
-		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
-		Peer: []sim.Quantile{{PPM: 0, At: 60_000}, {PPM: 500_000, At: 70_000}, {PPM: 990_000, At: 95_000},
-			{PPM: 1_000_000, At: 150_000}},
-		Client: []sim.Quantile{{PPM: 0, At: 2_000}, {PPM: 500_000, At: 5_000}, {PPM: 990_000, At: 20_000},
-			{PPM: 1_000_000, At: 40_000}},
-		Fsync: []sim.Quantile{{PPM: 0, At: 400}, {PPM: 500_000, At: 900}, {PPM: 990_000, At: 4_000},
-			{PPM: 1_000_000, At: 12_000}},
-	},
-	{
-		// A disk that others use too. While it syncs, etcd's loop stands still; see core/etcd.
-		Name: "slow-disk", Text: msg.Mark("etcd's defaults on an overloaded disk: fsync takes 60 ms, occasionally a second"),
-		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
-		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
-		Peer: []sim.Quantile{{PPM: 0, At: 120}, {PPM: 500_000, At: 250}, {PPM: 990_000, At: 800},
-			{PPM: 1_000_000, At: 3_000}},
-		Client: []sim.Quantile{{PPM: 0, At: 150}, {PPM: 500_000, At: 300}, {PPM: 990_000, At: 1_000},
-			{PPM: 1_000_000, At: 4_000}},
-		Fsync: []sim.Quantile{{PPM: 0, At: 15_000}, {PPM: 500_000, At: 60_000}, {PPM: 950_000, At: 300_000},
-			{PPM: 1_000_000, At: 1_400_000}},
-	},
-	{
-		// The Raft paper's election timeouts (§5.2). A message takes a tenth of the shortest, so that both can be followed
-		// at one playback speed, and heartbeats are far enough apart for two round trips to fit between them.
-		Name:     "raft",
-		Text:     msg.Mark("Raft as in the paper, for teaching: logs start empty, no pre-vote, one entry per append"),
-		Textbook: true, Tick: 15 * sim.Millisecond, HeartbeatTicks: 5, ElectionTicks: 10, ApplyCost: 1,
-		Peer:   []sim.Quantile{{PPM: 0, At: 14_000}, {PPM: 1_000_000, At: 16_000}},
-		Client: []sim.Quantile{{PPM: 0, At: 9_500}, {PPM: 1_000_000, At: 10_500}},
-		Fsync:  []sim.Quantile{{PPM: 0, At: 10}, {PPM: 1_000_000, At: 20}},
-	},
-}
-
-// Tables returns how long ways between members and to clients take, and an fsync.
-func (p *Preset) Tables() (peer, client, fsync *sim.Quantiles, err error) {
-	var tables [3]*sim.Quantiles
-	for i, points := range [...][]sim.Quantile{p.Peer, p.Client, p.Fsync} {
-		if tables[i], err = sim.NewQuantiles(points...); err != nil {
-			return nil, nil, nil, err
-		}
-	}
-	return tables[0], tables[1], tables[2], nil
 }
 
 // ErrInvalid is what Validate and Parse wrap.
@@ -180,13 +83,16 @@ func (e *Error) Wanted() msg.Text { return e.want.Or(e.Want) }
 // Unwrap returns ErrInvalid.
 func (e *Error) Unwrap() error { return ErrInvalid }
 
-// Default is the configuration of a script or link that has no settings.
-func Default() Config { return Config{Members: 3, Clients: 2, Preset: Presets[0].Name, Seed: 1} }
+// Default is the configuration of a script that has no settings: the latest etcd with its own defaults, on a real
+// network.
+func Default() Config {
+	return Config{Members: 3, Clients: 2, Seed: 1, Version: version.LatestEtcd()}.WithPreset(Presets[0].Name)
+}
 
-// Latest is Default with the latest version of etcd. New runs on the page start from it.
-func Latest() Config {
-	c := Default()
-	c.Version = version.LatestEtcd()
+// WithPreset returns the configuration with another preset, and with the TCP backoff that goes with it.
+func (c Config) WithPreset(name string) Config {
+	c.Preset = name
+	c.TCPBackoff = !script.HealsAtOnce(name)
 	return c
 }
 
@@ -265,14 +171,13 @@ func (p Pair) wants(template string, args ...any) error {
 	return invalid(p.Key, msg.New(template, args...), strconv.Quote(p.Value))
 }
 
-// Pairs returns the settings in text form, in their order. Parse reads them back.
+// Pairs returns the settings in text form, in their order. Parse reads them back. The preset, the version and
+// tcp-backoff are always among them, so that a stored run does not depend on their defaults.
 func (c Config) Pairs() []Pair {
 	pairs := []Pair{
 		{"members", strconv.Itoa(c.Members)}, {"clients", strconv.Itoa(c.Clients)},
 		{"preset", c.Preset}, {"seed", strconv.FormatUint(c.Seed, 10)},
-	}
-	if c.Version != 0 {
-		pairs = append(pairs, Pair{"version", c.Version.String()})
+		{"version", c.Version.String()},
 	}
 	if c.Hosts != "" {
 		pairs = append(pairs, Pair{"hosts", string(c.Hosts)})
@@ -324,9 +229,8 @@ func Parse(pairs []Pair) (Config, error) {
 	if !slices.ContainsFunc(pairs, func(p Pair) bool { return p.Key == "members" }) {
 		c.Members = cmp.Or(c.Placement.Members(), len(named), max(c.Members, c.lastGivenMember()))
 	}
-	isLifelike := c.Hosts != "" || c.Placement.Sites != ""
-	if isLifelike && !slices.ContainsFunc(pairs, func(p Pair) bool { return p.Key == "preset" }) {
-		c.Preset = "etcd"
+	if !slices.ContainsFunc(pairs, func(p Pair) bool { return p.Key == "tcp-backoff" }) {
+		c = c.WithPreset(c.Preset)
 	}
 	return c, c.Validate()
 }

@@ -76,8 +76,10 @@ func TestSettings(t *testing.T) {
 			continue
 		}
 		var got []string
-		for _, p := range c.Pairs()[4:] {
-			got = append(got, p.Key+"="+p.Value)
+		for _, p := range c.Pairs() {
+			if !slices.Contains(Default().Pairs(), p) {
+				got = append(got, p.Key+"="+p.Value)
+			}
 		}
 		if s := strings.Join(got, " "); s != want {
 			t.Errorf("%s: printed as %q, want %q", text, s, want)
@@ -95,7 +97,7 @@ func TestSettingsOfTheLanguage(t *testing.T) {
 		"members": "5", "clients": "3", "preset": "wan", "seed": "9", "snapshot-count": "100", "catch-up": "50",
 		"limits": "article", "quota": "1MiB", "memory": "2GiB", "auto-compaction": "revision:10", "progress-notify": "5s",
 		"client-port": "shared", "initial-corrupt-check": "true", "corrupt-check-time": "1m", "compact-hash-check": "true",
-		"compact-hash-check-time": "2m", "off": "pre-vote",
+		"compact-hash-check-time": "2m", "off": "pre-vote", "version": "3.6", "tcp-backoff": "false",
 	}
 	var all []Pair
 	for _, s := range script.Settings() {

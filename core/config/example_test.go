@@ -14,6 +14,6 @@ func ExampleParse() {
 	_, err = config.Parse([]config.Pair{{Key: "members", Value: "0"}})
 	fmt.Println(errors.Is(err, config.ErrInvalid))
 	// Output:
-	// 5 7 article <nil>
+	// 5 7 etcd <nil>
 	// true
 }

@@ -92,7 +92,7 @@ func (c *Config) setLimit(p Pair) (err error) {
 	return err
 }
 
-// limits returns those settings that are not etcd's defaults.
+// limits returns those settings that are not etcd's defaults, and tcp-backoff in any case.
 func (c Config) limits() (pairs []Pair) {
 	if c.Limits != "" {
 		pairs = append(pairs, Pair{"limits", c.Limits})
@@ -112,10 +112,7 @@ func (c Config) limits() (pairs []Pair) {
 	if c.SharedPort {
 		pairs = append(pairs, Pair{"client-port", portShared})
 	}
-	if c.TCPBackoff {
-		pairs = append(pairs, Pair{"tcp-backoff", "true"})
-	}
-	return pairs
+	return append(pairs, Pair{"tcp-backoff", strconv.FormatBool(c.TCPBackoff)})
 }
 
 // units of sizes, from large to small. Sizes are printed with the first three, and read with all, in capitals or not.

@@ -20,7 +20,7 @@ import (
 // lively is a run with writes, reads, a crash, a lost message and a cut: something for each format.
 func lively(t testing.TB) *export.Run {
 	t.Helper()
-	cfg, err := config.Parse([]config.Pair{{Key: "members", Value: "3"}, {Key: "seed", Value: "8"}})
+	cfg, err := config.Parse([]config.Pair{{Key: "preset", Value: "article"}, {Key: "seed", Value: "8"}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -119,7 +119,7 @@ func (t *trace) header() (*Run, error) {
 		pairs[i] = config.Pair{Key: key, Value: settings.List[i].Text}
 	}
 	r := &Run{}
-	if r.Config, err = config.Parse(pairs); err != nil {
+	if r.Config, err = config.ParseStored(pairs); err != nil {
 		return nil, t.fail(err.Error())
 	}
 	for i, c := range h.Get("tape").List {

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -110,18 +109,8 @@ func (f *Files) bytesElsewhere(h sim.Host) (total int) {
 func (f *Files) foldTexts(h uint64) uint64 {
 	for machine, texts := range f.texts {
 		for _, text := range texts {
-			h = rng.Fold(h, uint64(machine), rng.Name(text.Path), text.contentHash(), uint64(text.At))
+			h = rng.Fold(h, uint64(machine), rng.Name(text.Path), rng.Name(text.Content), uint64(text.At))
 		}
 	}
 	return h
-}
-
-// contentHash is the same for all the credentials that a kubeadm node starts with, because they follow from the run's
-// configuration.
-func (t Text) contentHash() uint64 {
-	const initialCredential = 0x912cf50e7926b22a // Recorded hashes depend on this value.
-	if t.At == 0 && kubeadm.IsCredential(t.Path) {
-		return initialCredential
-	}
-	return rng.Name(t.Content)
 }

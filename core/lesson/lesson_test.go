@@ -65,9 +65,9 @@ func TestFirstMinute(t *testing.T) {
 	l := newLearner(t)
 	l.Guide(0)
 	l.wants(0, nil, Play)
-	l.wants(1, l.passes(sim.Second), Write)
+	l.wants(1, l.passes(3*sim.Second), Write)
 	l.do("put a 1")
-	said := l.passes(sim.Second)
+	said := l.passes(3 * sim.Second)
 	l.wants(2, said, Crash)
 	if !slices.ContainsFunc(said, func(s string) bool { return strings.HasPrefix(s, "Follow the write") }) {
 		t.Errorf("was not asked to follow the value: %q", said)
@@ -85,7 +85,7 @@ func TestFirstMinute(t *testing.T) {
 	l.Watch(l.Run)
 	l.wants(3, nil, Crash)
 	l.do("put a 2")
-	l.passes(sim.Second)
+	l.passes(3 * sim.Second)
 	l.wants(len(FirstMinute), nil)
 	if l.Guided() != nil {
 		t.Error("is still guided")
@@ -100,9 +100,9 @@ func TestFirstMinute(t *testing.T) {
 // TestDoneWithoutGuide: what somebody does who never asked for the lesson counts as well.
 func TestDoneWithoutGuide(t *testing.T) {
 	l := newLearner(t)
-	l.passes(sim.Second)
+	l.passes(3 * sim.Second)
 	l.do("put a 1")
-	l.passes(sim.Second)
+	l.passes(3 * sim.Second)
 	leader, _ := l.Fact(script.Fact{Name: "leader"})
 	l.do("pause " + leader)
 	l.wants(3, l.passes(3*sim.Second))
@@ -114,14 +114,14 @@ func TestDoneWithoutGuide(t *testing.T) {
 // TestOwnWrite: what an API server writes by itself is not the person's write.
 func TestOwnWrite(t *testing.T) {
 	l := newLearner(t)
-	l.passes(sim.Second)
+	l.passes(3 * sim.Second)
 	l.do("apiserver add")
 	l.wants(1, l.passes(5*sim.Second))
 	if value, _ := l.Fact(script.Fact{Name: "revision"}); value == "1" {
 		t.Fatal("the API server has written nothing")
 	}
 	l.do("put a 1 --client c2")
-	l.wants(2, l.passes(sim.Second))
+	l.wants(2, l.passes(3*sim.Second))
 }
 
 // TestGuideIntoTheMiddle: a step that needs a leader asks for one first, and other runs and sessions are no obstacle.
@@ -132,7 +132,7 @@ func TestGuideIntoTheMiddle(t *testing.T) {
 	l.Guide(2)
 	l.Watch(l.Run)
 	l.wants(2, nil, Play)
-	l.passes(sim.Second)
+	l.passes(3 * sim.Second)
 	l.wants(2, nil, Crash)
 	other := newLearner(t)
 	l.Run = other.Run

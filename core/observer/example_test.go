@@ -17,13 +17,13 @@ func ExampleObserver() {
 	if err != nil {
 		panic(err)
 	}
-	w.Advance(sim.Second, 1<<20)
+	w.Advance(2*sim.Second, 1<<20)
 	for _, line := range []string{"put a 1", "crash n3"} {
 		c, _ := script.Parse(line)
 		if err := w.Do(c); err != nil {
 			panic(err)
 		}
-		w.Advance(w.Now()+sim.Second, 1<<20)
+		w.Advance(w.Now()+3*sim.Second, 1<<20)
 	}
 
 	o := w.Observer()

@@ -2,8 +2,7 @@ package version
 
 import "strings"
 
-// Etcd is a minor version of etcd that the simulator models. The zero value is 3.6, which is what a run without the
-// version setting gets.
+// Etcd is a minor version of etcd that the simulator models.
 //
 // To add a version:
 //
@@ -13,6 +12,7 @@ import "strings"
 //     ETCD in the Makefile, then run `make judges lockstep oracle ctl-lines` until nothing differs.
 //  4. Add it to modules in test/oracle/runbook/main_test.go, and record its faults with `make faults RECORD=12`.
 //  5. Teach Diagnose its messages, as internal/ops/diagnose/messages/messages.go explains.
+//  6. Name it in script.CurrentDefaults, and in the default of the version setting.
 type Etcd uint8
 
 // The versions of etcd, oldest first.
@@ -21,7 +21,7 @@ const (
 	Etcd37
 )
 
-// LatestEtcd returns the version that new runs on the page use.
+// LatestEtcd returns the version that a run gets unless it names another.
 func LatestEtcd() Etcd { return Etcd(len(etcds) - 1) }
 
 // Traits are the differences between versions of etcd. Code elsewhere tests a trait, never a version.

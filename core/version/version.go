@@ -8,7 +8,7 @@ const Current = "0.2.0"
 // Model is the version of the simulated behavior. Links, saved runs, traces and generated scripts record it. Releases
 // with the same Model replay every run identically, so it changes only when a correction changes an existing run.
 // docs/compatibility.md has the rule, and test/compat enforces it.
-const Model = "0.11"
+const Model = "0.12"
 
 // ScriptHeader begins the first line of a script that a program wrote; Model follows.
 const ScriptHeader = "# etcdscope "

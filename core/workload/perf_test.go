@@ -116,7 +116,7 @@ func TestCheckPerfCleansUp(t *testing.T) {
 		{before: []string{"crash n1", "crash n2", "crash n3"}, line: full, beside: []string{"interrupt"},
 			want: `Error: context canceled\n`, exit: 1, keys: -1},
 	} {
-		w, err := world.New(config.Default(), nil)
+		w, err := world.New(config.Default().WithPreset("article"), nil) // Its writes take whole milliseconds.
 		if err != nil {
 			t.Fatal(err)
 		}

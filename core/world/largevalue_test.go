@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/script"
 )
 
 // TestLargeGeneratedValuesAreNotStored looks at what a run holds: its log, and where its stored values are in memory.
@@ -38,7 +39,7 @@ func TestLargeGeneratedValuesAreNotStored(t *testing.T) {
 // The hashes are those of model 0.1, which stored every byte.
 func TestLargeGeneratedValuesKeepTheirMeaning(t *testing.T) {
 	seven := strings.Repeat("0", 602) + "7"
-	w := checkScript(t, oneMember+`load 50/s --val-size 603
+	w := checkScript(t, script.FormerDefaults.Pin(oneMember)+`load 50/s --val-size 603
 		run 1s
 		load off
 		run 1s

@@ -169,6 +169,15 @@ func (n *network) backsOff(p *journal.Packet) bool {
 	return x != nil && x.healed != 0 && p.Raft() != nil
 }
 
+// AwaitsTCP reports whether one member's messages to another are still stuck after a fault has ended, and until when.
+func (w *World) AwaitsTCP(from, to sim.Host) (until sim.Time, awaits bool) {
+	x := w.net.stallOf(from, to)
+	if x == nil || x.healed == 0 {
+		return 0, false
+	}
+	return x.wake, true
+}
+
 // keepLost notes that a stalled stream has lost a Raft message.
 func (n *network) keepLost(s *state, p *journal.Packet) {
 	x := n.stallOf(p.From, p.To)

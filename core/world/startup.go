@@ -176,8 +176,7 @@ func (w *cluster) greet(h sim.Host, m *etcd.Member) {
 	for i, other := range w.members {
 		peer := sim.Member(i + 1)
 		_, isKnown := m.Newest(peer.Number())
-		dials := isKnown || w.net.Topology == nil // Without sites it dials every machine, and those runs keep their hashes.
-		if dials && w.net.reaches(&w.state, h, peer) && other.Refuses(m) {
+		if isKnown && w.net.reaches(&w.state, h, peer) && other.Refuses(m) {
 			var out etcd.Output
 			other.LogRejected(w.now, m.ID(), &out)
 			w.keepLogs(peer, &out, w.cause)

@@ -276,8 +276,7 @@ func (n *network) ends(s *state, from, to sim.Host, conn uint64) (sim.Host, sim.
 }
 
 // isTurnedAway reports whether a message is from a member that its receiver knows as removed. After
-// --force-new-cluster, such a message mixes up no clusters, so the run can go on following the new one. Runs without
-// sites stop following it, which is part of their hashes.
+// --force-new-cluster, such a message mixes up no clusters, so the run can go on following the new one.
 func (w *cluster) isTurnedAway(p *journal.Packet) bool {
-	return w.net.Topology != nil && p.From.IsMember() && w.member(p.To).Refuses(w.member(p.From))
+	return p.From.IsMember() && w.member(p.To).Refuses(w.member(p.From))
 }

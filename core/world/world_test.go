@@ -12,21 +12,21 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// TestFirstWrite: within half a second the visitor's run has a leader; a write is answered with the next revision and
+// TestFirstWrite: within two seconds the visitor's run has a leader; a write is answered with the next revision and
 // reaches every member.
 func TestFirstWrite(t *testing.T) {
 	w, err := New(config.Default(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.Advance(500*sim.Millisecond, 1e6)
+	w.Advance(2000*sim.Millisecond, 1e6)
 	if w.Leader() == nil {
 		t.Fatal("nobody has been elected")
 	}
 	if err := w.Do(script.Call{Call: api.Put{Key: "/pods/pod1", Value: "data1"}}); err != nil {
 		t.Fatal(err)
 	}
-	w.Advance(600*sim.Millisecond, 1e6)
+	w.Advance(2100*sim.Millisecond, 1e6)
 	h := w.Observer().History()
 	if h.Len() != 1 || h.Ref(0).Outcome != client.Acknowledged || h.Ref(0).Response.Header.Revision != 2 {
 		t.Fatalf("%d operations have ended: %+v", h.Len(), h)

@@ -39,7 +39,7 @@ type cluster struct {
 func start(t *testing.T, change ...func(*Options)) *cluster {
 	t.Helper()
 	c := &cluster{t: t, meter: &meter{}}
-	o := Options{Config: config.Latest(), Host: netip.MustParseAddr("127.0.0.1"), Meter: c.meter, Notify: func(string) {}}
+	o := Options{Config: config.Default(), Host: netip.MustParseAddr("127.0.0.1"), Meter: c.meter, Notify: func(string) {}}
 	o.Config.Preset = "etcd"
 	for _, apply := range change {
 		apply(&o)

@@ -5,7 +5,7 @@
 import { t } from '../tools/language.js';
 import { applyEdit, outlineOf } from './engine.js';
 import { notify, report } from './notice.js';
-import { onOtherTab, readDraft, saveDraft, savedScript } from './store.js';
+import { migrateDraft, onOtherTab, readDraft, saveDraft, savedScript } from './store.js';
 import { Suggestions } from './suggestions.js';
 import { Versions } from './undo.js';
 
@@ -54,7 +54,8 @@ class Draft {
    * @param {number} step
    */
   open(id, step) {
-    return this.#inTurn(() => {
+    return this.#inTurn(async () => {
+      await migrateDraft(id);
       if (this.id) this.versions.park(this.id + this.script);
       const stored = readDraft(id);
       this.id = id;

@@ -2,7 +2,7 @@
 import { element, find } from '../site/elements.js';
 import { language } from '../site/settings.js';
 import { t } from '../tools/language.js';
-import { deleteDraft, listDrafts, saveDraft } from './store.js';
+import { deleteDraft, listDrafts, restoreDraft } from './store.js';
 
 /** @typedef {ReturnType<typeof listDrafts>[number]} Draft */
 
@@ -34,7 +34,7 @@ function row(draft) {
 /** @param {Draft} draft */
 function toggle(draft) {
   if (deleted.has(draft.id)) {
-    saveDraft(draft.id, undefined, draft);
+    restoreDraft(draft);
   } else {
     deleteDraft(draft.id);
     deleted.set(draft.id, draft);

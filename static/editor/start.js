@@ -36,7 +36,7 @@ export async function sourceOf(fragment) {
 
 function blank() {
   const caption = t('%s leads a cluster of %d members.', '{leader}', 3);
-  return `config preset=etcd members=3\nsay ${caption}\n\nstep ${t('New step')}\n`;
+  return `config members=3\nsay ${caption}\n\nstep ${t('New step')}\n`;
 }
 
 /** @param {string} id of a template, or of a lesson in the Raft lecture */

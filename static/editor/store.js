@@ -2,8 +2,13 @@
 //
 // A draft that has not been changed yet is only in the tab's sessionStorage, so looking at templates leaves nothing
 // behind. A tab never writes over text that it has not seen: it saves its own as a copy instead.
+import { call } from '../figure/worker.js';
+import { currentDefaults } from '../site/defaults.js';
 
-/** @typedef {{version: 1, script: string, title: string, saved: number}} Stored */
+/**
+ * Version 1 has no defaults.
+ * @typedef {{version: 1 | 2, defaults?: string, script: string, title: string, saved: number}} Stored
+ */
 
 /** script.ScriptBytesMax in Go. */
 export const scriptBytesMost = 1 << 20;
@@ -59,12 +64,29 @@ function keepInTab(id, stored) {
  */
 export function createDraft(script) {
   const id = newID();
-  keepInTab(id, { version: 1, script, title: '', saved: 0 });
+  keepInTab(id, { version: 2, defaults: currentDefaults, script, title: '', saved: 0 });
   return id;
 }
 
 /** @param {string} id */
 export const readDraft = id => inMemory.get(id) ?? read('sessionStorage', id) ?? read('localStorage', id);
+
+/**
+ * Writes the settings into a draft that was stored under other defaults, so that it plays as it did.
+ * @param {string} id
+ */
+export async function migrateDraft(id) {
+  for (const area of /** @type {const} */ (['sessionStorage', 'localStorage'])) {
+    const stored = read(area, id);
+    if (!stored || stored.defaults === currentDefaults) continue;
+
+    const script = await call('pin', { script: stored.script, defaults: stored.defaults ?? '' });
+    if (read(area, id)?.script !== stored.script) continue; // Another tab has been quicker.
+    /** @type {Stored} */
+    const migrated = { ...stored, version: 2, defaults: currentDefaults, script };
+    if (!write(area, id, migrated)) inMemory.set(id, migrated);
+  }
+}
 
 /**
  * Returns the text that will outlast this tab.
@@ -82,7 +104,7 @@ export function saveDraft(id, seen, { script, title }) {
   const current = savedScript(id);
   const target = [undefined, seen, script].includes(current) ? id : newID();
   /** @type {Stored} */
-  const stored = { version: 1, script, title, saved: Date.now() };
+  const stored = { version: 2, defaults: currentDefaults, script, title, saved: Date.now() };
 
   inMemory.delete(id);
   write('sessionStorage', id);
@@ -92,6 +114,15 @@ export function saveDraft(id, seen, { script, title }) {
 
 /** @param {string} id */
 export const deleteDraft = id => write('localStorage', id);
+
+/**
+ * Puts a deleted draft back as it was, so that an old one is still migrated when it is opened.
+ * @param {Stored & {id: string}} draft
+ */
+export function restoreDraft({ id, ...stored }) {
+  const target = savedScript(id) === undefined ? id : newID();
+  if (!write('localStorage', target, stored)) keepInTab(target, stored);
+}
 
 /** Returns the saved drafts, the latest first. */
 export function listDrafts() {

@@ -4,16 +4,18 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"os"
+	"path/filepath"
 	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
 	"github.com/etcdscope/etcdscope/web/figure"
-	"github.com/etcdscope/etcdscope/web/link"
 )
 
 // These tests compare values, and not only names, with what the programs of the later baselines produced.
@@ -30,19 +32,20 @@ func output(t *testing.T, args string) string {
 func TestOutputKeepsItsValues(t *testing.T) { forLaterBaselines(t, checkOutputValues) }
 
 func checkOutputValues(t *testing.T, dir string) {
-	small := dir + "scripts/small.etcd"
+	small := upgraded(t, dir+"scripts/small.etcd")
 	model := regexp.MustCompile(`"model":"[^"]*"`)
-	forPeople := regexp.MustCompile(`,"(verb|detail)":"(\\.|[^"\\])*"`)
+	// Wording may change, and so may the settings that are named although they are the defaults.
+	ignored := regexp.MustCompile(`,"(verb|detail|version|tcp-backoff)":"(\\.|[^"\\])*"| version=3.6`)
 	for args, file := range map[string]string{
 		"run -json " + small:                 "trace.jsonl",
 		"export -as elle " + small:           "output/small.elle",
 		"run -metrics n1 " + small:           "output/small.metrics",
 		"config " + dir + "output/etcd.yaml": "output/config.etcd",
 	} {
-		got := strings.Split(forPeople.ReplaceAllString(output(t, args), ""), "\n")
+		got := strings.Split(ignored.ReplaceAllString(output(t, args), ""), "\n")
 		for _, want := range readLines(t, dir+file) {
 			want = model.ReplaceAllString(want, `"model":"`+version.Model+`"`) // a trace names its model
-			i := slices.Index(got, forPeople.ReplaceAllString(want, ""))
+			i := slices.Index(got, ignored.ReplaceAllString(want, ""))
 			if i < 0 {
 				t.Fatalf("etcdscope %s has lost or moved the line %s", args, want)
 			}
@@ -50,8 +53,8 @@ func checkOutputValues(t *testing.T, dir string) {
 		}
 	}
 	for _, want := range readLines(t, dir+"output/hashes.txt") {
-		scripts := dir + "scripts/"
 		name := want[strings.LastIndex(want, " ")+1:]
+		scripts := filepath.Dir(upgraded(t, dir+"scripts/"+name)) + string(filepath.Separator)
 		// This script expects what model 0.4 corrects, so only that expectation may fail.
 		if dir == second && name == "wrong-address.etcd" {
 			if code, _, stderr := runCLI("hash", scripts+name); code != 1 || strings.Count(stderr, name) != 1 ||
@@ -150,15 +153,11 @@ func checkFigures(t *testing.T, dir string) {
 	if err := json.Unmarshal([]byte(read(t, dir+"figures.json")), &figures); err != nil || len(figures) == 0 {
 		t.Fatalf("%d figures: %v", len(figures), err)
 	}
-	runOf := func(fragment string) link.Run {
-		run, err := link.Decode(fragment, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		run.Model = ""
-		return run
-	}
 	for _, recorded := range figures {
+		if _, err := figure.New(recorded.Spec); err != nil {
+			t.Errorf("%s does not open under today's defaults: %v", recorded.Name, err)
+		}
+		recorded.Script = walkthrough.Pin(recorded.Script, script.FormerDefaults)
 		f, err := figure.New(recorded.Spec)
 		for i, want := range recorded.Links {
 			if i > 0 {
@@ -170,7 +169,7 @@ func checkFigures(t *testing.T, dir string) {
 			if recorded.Name == "restore" { // Since model 0.6, the restarted members elect a leader sooner.
 				want = strings.Replace(want, "&t=24415179", "&t=23617705", 1)
 			}
-			if !reflect.DeepEqual(runOf(f.Link()), runOf(want)) {
+			if !reflect.DeepEqual(runOf(t, f.Link()), runOf(t, want)) {
 				t.Errorf("%s after %d presses:\ngot  %s\nwant %s", recorded.Name, i, f.Link(), want)
 			}
 		}

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/cmd/etcdscope/cli"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 )
 
 // The corpus has one directory for each commit whose programs made the files in it.
@@ -18,6 +20,7 @@ const (
 	second   = "testdata/e9c03cfa/"
 	third    = "testdata/f3611e96/"
 	fourth   = "testdata/a45cf07f/"
+	released = "testdata/7680981b/" // the last commit that left preset, version and tcp-backoff out of what it stored
 )
 
 // laterBaselines have the same kinds of files: values as well as names, and work that was left halfway.
@@ -59,6 +62,17 @@ func read(t *testing.T, path string) string {
 func readLines(t *testing.T, path string) []string {
 	t.Helper()
 	return strings.Split(strings.TrimSuffix(read(t, path), "\n"), "\n")
+}
+
+// upgraded returns the path of a copy of an old script that has had the changelog's upgrade step, which is to name the
+// former defaults on its config line.
+func upgraded(t *testing.T, path string) string {
+	t.Helper()
+	copied := filepath.Join(t.TempDir(), filepath.Base(path))
+	if err := os.WriteFile(copied, []byte(walkthrough.Pin(read(t, path), script.FormerDefaults)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return copied
 }
 
 // oldLink is a line of a links.txt.

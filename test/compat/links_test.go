@@ -47,7 +47,7 @@ func openWith(t *testing.T, action wire.Action) opened {
 }
 
 func TestLinksOpenWithAllTheirCommands(t *testing.T) {
-	for _, dir := range []string{oldest, baseline, second, third, fourth} {
+	for _, dir := range []string{oldest, baseline, second, third, fourth, released} {
 		for _, l := range readLinks(t, dir) {
 			o := openLink(t, l.fragment)
 			if o.kept == nil || o.kept.Commands != l.commands {
@@ -66,7 +66,8 @@ func TestLinksOpenWithAllTheirCommands(t *testing.T) {
 			}
 			exact := o.frame.Run.Replay == wire.ReplayExact
 			flagged := strings.Contains(o.frame.Run.Warning, "model has changed")
-			isKept := slices.Contains(laterBaselines, dir) && !isCorrected(l.name) || dir == baseline && mustReplay(l.name)
+			isLater := slices.Contains(laterBaselines, dir) || dir == released
+			isKept := isLater && !isCorrected(l.name) || dir == baseline && mustReplay(l.name)
 			if exact == flagged || !exact && isKept {
 				t.Errorf("%s%s replays %q with the warning %q", dir, l.name, o.frame.Run.Replay, o.frame.Run.Warning)
 			}

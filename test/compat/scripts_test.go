@@ -42,8 +42,9 @@ func TestOldestScriptsOpenWithAllTheirLines(t *testing.T) {
 func TestBaselineScriptsGiveTheSameHashes(t *testing.T) {
 	for _, line := range readLines(t, baseline+"output/hashes.txt") {
 		name := line[strings.LastIndex(line, " ")+1:]
-		code, stdout, stderr := runCLI("hash", baseline+"scripts/"+name)
-		got := strings.TrimSpace(strings.Replace(stdout, baseline+"scripts/", "", 1))
+		path := upgraded(t, baseline+"scripts/"+name)
+		code, stdout, stderr := runCLI("hash", path)
+		got := strings.TrimSpace(strings.Replace(stdout, path, name, 1))
 		if code > 1 || mustReplay(name) && (code != 0 || got != line) {
 			t.Errorf("exit code %d: %s\ngot  %s\nwant %s", code, stderr, got, line)
 		}
@@ -51,7 +52,7 @@ func TestBaselineScriptsGiveTheSameHashes(t *testing.T) {
 }
 
 func TestTracesImport(t *testing.T) {
-	for _, dir := range []string{oldest, baseline, second, third, fourth} {
+	for _, dir := range []string{oldest, baseline, second, third, fourth, released} {
 		code, stdout, stderr := runCLI("import", dir+"trace.jsonl")
 		exact := code == 0 && strings.Contains(stdout, "replays exactly")
 		explained := code == 1 && strings.Contains(stderr, "the model has changed since this trace was made")

@@ -23,6 +23,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/draw/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
+	"github.com/etcdscope/etcdscope/web/internal/playback/standin"
 	"github.com/etcdscope/etcdscope/web/internal/playback/timeslice"
 	"github.com/etcdscope/etcdscope/web/internal/present/slideshow"
 	"github.com/etcdscope/etcdscope/web/internal/present/steplesson"
@@ -55,6 +56,8 @@ type Engine struct {
 	heading  noted // of the output that the console ends with, if it ends with any
 	printed  int   // position in what was printed up to which that has been done
 	typing
+	passwordKey standin.Key
+
 	script *scriptRun // that the player's job runs, if its kind is Scripting
 	asked  bool       // a tick has come
 	onPage bool       // it runs for the simulator's page, rather than for an embed
@@ -115,15 +118,11 @@ func New(panels []view.Panel) *Engine {
 	e.play.Note = func(text string) { e.printf(wire.LineNote, "%s", text) }
 	e.lens.Story = true
 	e.play.TellStory()
-	e.beginFirst(config.Default())
-	return e
-}
-
-func (e *Engine) beginFirst(cfg config.Config) {
-	if err := e.begin(cfg); err != nil {
+	if err := e.begin(config.Default()); err != nil {
 		panic(err) // the default configuration is valid: held by a test
 	}
 	e.skipToElection()
+	return e
 }
 
 // begin starts another run, which is paused.
@@ -179,14 +178,13 @@ func (e *Engine) skipToElection() {
 
 // Tick goes on by the time that has passed, carries out what the person did, and answers.
 func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
-	switch {
-	case e.asked:
-	case t.Page:
+	if t.Page && !e.asked {
 		e.onPage = true
 		e.lens.Sliders = true
 		_ = e.beginExample(config.Default().Members) // That number is valid.
-	case t.Latest:
-		e.beginFirst(config.Latest())
+	}
+	if !e.asked {
+		e.passwordKey = t.PasswordKey
 	}
 	e.asked = true
 	t.Full = e.setLanguage(t.Actions) || t.Full

@@ -14,10 +14,10 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// beginExample starts the example with etcd's default timings.
+// beginExample starts the example.
 func (e *Engine) beginExample(members int) error {
-	cfg := config.Latest()
-	cfg.Members, cfg.Clients, cfg.Preset = members, 3, "etcd"
+	cfg := config.Default()
+	cfg.Members, cfg.Clients = members, 3
 	if err := e.begin(cfg); err != nil {
 		return err
 	}

@@ -55,6 +55,9 @@ func preparation(asked *wire.Lesson, shown bool, chosen controls.Set) (l learnin
 	if errs != nil {
 		return l, cfg, errs
 	}
+	if isBegun := f.Drill != nil || asked.Step > wire.Predict; isBegun && !shown {
+		cfg = keepSettings(cfg, asked.Run)
+	}
 	t := view.Take(f, p)
 	t.Step, t.Hints = asked.Step, min(max(asked.Hints, 0), len(p.Hints))
 	if asked.Chosen >= 0 && asked.Chosen < len(p.Options) {
@@ -70,6 +73,21 @@ func preparation(asked *wire.Lesson, shown bool, chosen controls.Set) (l learnin
 		l.script = slices.Concat(f.Start, f.Solution, []script.Statement{f.Goal})
 	}
 	return l, cfg, nil
+}
+
+// keepSettings lets a lesson that was left halfway go on with the version and the TCP backoff that it began with,
+// whatever their defaults are today.
+func keepSettings(cfg config.Config, fragment string) config.Config {
+	left, err := player.Decode(fragment)
+	if err != nil {
+		return cfg
+	}
+	stored, err := left.Settings()
+	if err == nil {
+		cfg.Version = stored.Version
+		cfg.TCPBackoff = stored.TCPBackoff
+	}
+	return cfg
 }
 
 // begin begins to prepare a lesson that has been read, on a run of its own.
@@ -104,7 +122,9 @@ func (l *learning) prepare(r *run.Run) bool {
 // resumed returns the run as the user left it. If that started differently, the lesson restarts.
 func (l *learning) resumed(here link.Run) (left link.Run, same bool) {
 	left, err := player.Decode(l.asked.Run)
-	same = err == nil && slices.Equal(left.Config, here.Config) && len(left.Tape) >= len(here.Tape)
+	stored, invalid := left.Settings()
+	same = err == nil && invalid == nil && slices.Equal(link.ConfigOf(stored), here.Config)
+	same = same && len(left.Tape) >= len(here.Tape)
 	for i := 0; same && i < len(here.Tape); i++ {
 		a, b := &left.Tape[i], &here.Tape[i]
 		same = a.At == b.At && a.Command.String() == b.Command.String()

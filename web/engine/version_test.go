@@ -7,15 +7,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-func TestOnlyThePagesFirstRunIsTheLatestEtcd(t *testing.T) {
+func TestOnlyAnOldLinkGetsTheFormerVersion(t *testing.T) {
 	link := []wire.Action{{Kind: wire.Open, Text: "#v=1&members=3&clients=2&preset=article&seed=7&t=0"}}
 	for name, c := range map[string]struct {
 		ticks []wire.Tick
 		want  string
 	}{
-		"the page":           {[]wire.Tick{{Latest: true}}, "3.7"},
-		"an embed":           {[]wire.Tick{{}}, "3.6"},
-		"a link on the page": {[]wire.Tick{{Latest: true, Actions: link}, {Latest: true}}, "3.6"},
+		"the page":           {[]wire.Tick{{Page: true}}, "3.7"},
+		"an embed":           {[]wire.Tick{{}}, "3.7"},
+		"a link on the page": {[]wire.Tick{{Page: true, Actions: link}, {Page: true}}, "3.6"},
 	} {
 		e := New(panels.Views())
 		for _, tick := range c.ticks {

@@ -1,9 +1,11 @@
 package figure
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/figurescript"
@@ -45,6 +47,7 @@ var calls = map[string]func(call) (any, error){
 
 	"link":     makeLink,
 	"readLink": readLink,
+	"pin":      pinDefaults,
 
 	"fromRun":    fromRun,
 	"fromFigure": fromFigure,
@@ -84,6 +87,12 @@ func (s *Sessions) Call(id int, name string, field func(name string) string) Rep
 
 func makeLink(c call) (any, error) {
 	return walkthrough.Link{Script: c.text("script"), Step: c.number("step")}.Fragment(), nil
+}
+
+// pinDefaults migrates a draft that was stored under other defaults.
+func pinDefaults(c call) (any, error) {
+	stored := cmp.Or(script.Defaults(c.text("defaults")), script.FormerDefaults)
+	return walkthrough.Pin(c.text("script"), stored), nil
 }
 
 func readLink(c call) (any, error) {

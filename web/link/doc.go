@@ -2,7 +2,7 @@
 //
 // A short run is readable, and can be written by hand:
 //
-//	#v=1&m=0.1&preset=article&members=3&seed=7&a=1200000+put+/pods/pod1+data1;2000000+crash+n1&t=2500000&h=1f2e3d4c
+//	#v=1&m=0.12&preset=etcd&version=3.7&tcp-backoff=true&a=2200000+put+color+red;3000000+crash+n1&t=5000000&h=1f2e3d4c
 //
 // v is the version of the format, m that of the model that made the link. The config keys are those of a script's
 // config line. a holds the tape: actions with a semicolon between, each the instant in microseconds and the canonical
@@ -10,6 +10,8 @@
 // view. play is the instant from which the opened page plays; without it, it stands still at t. A space is "+";
 // everything in a value that could separate anything, also for the chat program that the link passes through, is
 // percent-encoded.
+//
+// A link that leaves out preset, version or tcp-backoff is read as one from before links named them: see Run.Settings.
 //
 // A longer run is packed, into base64url over deflate over msgpack:
 //

@@ -28,6 +28,6 @@ func ExamplePlayer() {
 	fmt.Println(p.Text())
 	// Output:
 	// <nil>
-	// 2023.682ms slowed to 1/360, so that you can follow
+	// 2000.669ms slowed to 1/2016, so that you can follow
 	// nothing to follow: real time
 }

@@ -11,7 +11,6 @@ import (
 	"mime"
 	"net/http"
 
-	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -88,20 +87,13 @@ func (s *site) insert(ctx context.Context, id, fragment string) (created bool, e
 	return false, err
 }
 
-// canonical is the one text of a run, whoever wrote it: its settings in the order of their table, and no defaults.
+// canonical is the one text of a run, whoever wrote it: its settings as Config.Pairs gives them.
 func canonical(r link.Run) (string, error) {
-	settings := make([]config.Pair, len(r.Config))
-	for i, p := range r.Config {
-		settings[i] = config.Pair(p)
-	}
-	cfg, err := config.Parse(settings)
+	cfg, err := r.Settings()
 	if err != nil {
 		return "", err
 	}
-	r.Config = nil
-	for _, p := range cfg.Pairs() {
-		r.Config = append(r.Config, link.Pair(p))
-	}
+	r.Config = link.ConfigOf(cfg)
 	return link.Encode(r)
 }
 

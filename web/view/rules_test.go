@@ -29,7 +29,7 @@ func settled(t *testing.T, settings string) *run.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Advance(sim.Second, 1<<20)
+	r.Advance(3*sim.Second, 1<<20)
 	return r
 }
 

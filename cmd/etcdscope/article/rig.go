@@ -34,6 +34,9 @@ func (r *Report) begin(seed int, settings ...string) *rig {
 		key, value, _ := strings.Cut(s, "=")
 		pairs = append(pairs, config.Pair{Key: key, Value: value})
 	}
+	if !slices.ContainsFunc(pairs, func(p config.Pair) bool { return p.Key == "preset" }) {
+		pairs = append(pairs, config.Pair{Key: "preset", Value: "article"}) // Its numbers are what is being checked.
+	}
 	cfg, err := config.Parse(pairs)
 	if err != nil {
 		panic(err)

@@ -64,7 +64,7 @@ func millis(d time.Duration) string { return fmt.Sprintf("%.1f ms", float64(d.Mi
 // measure returns how many events a second the simulator gets through, and how much faster than its own clock it is.
 func measure(members, load int) (events, pace float64, err error) {
 	cfg := config.Default()
-	cfg.Members, cfg.Preset = members, "etcd"
+	cfg.Members = members
 	w, err := world.New(cfg, nil)
 	if err != nil {
 		return 0, 0, err
@@ -95,7 +95,6 @@ func measure(members, load int) (events, pace float64, err error) {
 // took.
 func measureSeeks() (took []time.Duration, made time.Duration, err error) {
 	cfg := config.Default()
-	cfg.Preset = "etcd"
 	run, err := run.New(cfg, []world.Timed{{At: benchWarm, Command: script.Load{PerSecond: seekLoad}}})
 	if err != nil {
 		return nil, 0, err

@@ -17,7 +17,7 @@ func terminal(in string, args ...string) (code int, out, errs string) {
 	return code, o.String(), e.String()
 }
 
-const fine = "config seed=8\nrun until leader within 1s\nput a 1\nrun until c1.last == acknowledged within " +
+const fine = "config seed=8\nrun until leader within 3s\nput a 1\nrun until c1.last == acknowledged within " +
 	"1s\nexpect value a == 1\n"
 
 func TestExitCodes(t *testing.T) {
@@ -149,6 +149,7 @@ func TestExport(t *testing.T) {
 // true once.
 func TestBrokenRule(t *testing.T) {
 	text := `config seed=8 off=read-index-quorum,check-quorum
+timeout n1
 run until leader == n1 within 1s
 run 200ms
 split n1,c1 | n2,n3,c2

@@ -49,8 +49,7 @@ var helps = map[string]helptext.Command{
 	"run": {
 		Operands: "FILE",
 		About: "Runs a script on a simulated cluster and prints a transcript. It exits with 1 if an expectation fails " +
-			"or a safety rule is violated. Elections are faster than etcd's unless the script starts with " +
-			"\"config preset=etcd\". To learn the script language, run \"etcdscope help\".",
+			"or a safety rule is violated. To learn the script language, run \"etcdscope help\".",
 		Note:     stdinNote,
 		Examples: []string{"etcdscope run failover.etcd", "etcdscope run --logs --only n1 failover.etcd"},
 	},

@@ -18,7 +18,7 @@ var markup = []string{
 }
 
 func TestEveryExportKeepsMarkupAsText(t *testing.T) {
-	source := "config seed=8\nrun until leader within 1s\n"
+	source := "config seed=8\nrun until leader within 3s\n"
 	for _, text := range markup {
 		source += "put $'" + text + "' $'" + text + "'\nrun 100ms\nget $'" + text + "'\nrun 100ms\n"
 	}

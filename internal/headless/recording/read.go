@@ -109,10 +109,12 @@ func (r *Reader) settings(text string) error {
 	if err != nil || len(list) != 1 {
 		return errNotRecording
 	}
-	if _, is := list[0].(script.Config); !is {
+	line, is := list[0].(script.Config)
+	if !is {
 		return errNotRecording
 	}
-	cfg, mistakes := executor.Config(list)
+	line.Pairs = append(line.Pairs, script.FormerDefaults.Missing(line.Pairs)...)
+	cfg, mistakes := executor.Config([]script.Statement{line})
 	if mistakes != nil {
 		return msg.Errorf("%v", mistakes[0].Problem())
 	}

@@ -3,8 +3,8 @@
 // A recording is text that only ever grows, so a reader can start on it before it is complete:
 //
 //	# etcdscope recording 1. It contains every key, value and password that the programs sent.
-//	model 0.8
-//	config members=3 preset=etcd
+//	model 0.12
+//	config members=3 clients=2 preset=etcd seed=1 version=3.7 tcp-backoff=true
 //	0 timeout n1
 //	1200345 grpc c1 n2 1 Put CgFhEgEx --timeout 5s
 //	2000000 crash n1

@@ -1,12 +1,14 @@
 package swarm
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
@@ -88,6 +90,9 @@ func (g *generator) begin(end sim.Time) {
 	}
 }
 
+// olderEvery is how often a run has the version of etcd before the default.
+const olderEvery = 4
+
 // config draws a configuration, within what the options say.
 func (o Options) config(seed uint64, random *rng.Stream) config.Config {
 	sizes := [...]int{1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7, 9} // mostly what people run
@@ -102,8 +107,10 @@ func (o Options) config(seed uint64, random *rng.Stream) config.Config {
 	if o.Members > 0 {
 		c.Members = o.Members
 	}
-	if o.Preset != "" {
-		c.Preset = o.Preset
+	c = c.WithPreset(cmp.Or(o.Preset, c.Preset))
+	c.Version = version.LatestEtcd()
+	if seed%olderEvery == 0 {
+		c.Version--
 	}
 	if random.Intn(3) == 0 { // few entries kept: laggards need snapshots
 		c.SnapshotCount, c.CatchUp = uint64(1+random.Intn(40)), uint64(1+random.Intn(20))

@@ -95,7 +95,7 @@ func (k *kubernetes) program(w *world.World, c sim.Host, a string) string {
 			[...]string{"configmaps 5/s", "pods 2/s", "leases 9/s"}[k.random.Intn(3)] + flags
 	case d < 3:
 		return "controller add " + [...]string{"controller-manager", "scheduler", "kubelet"}[d] +
-			[...]string{"", " --elect"}[k.random.Intn(2)] + flags
+			[...]string{" --elect=false", " --elect"}[k.random.Intn(2)] + flags
 	default:
 		return fmt.Sprintf("informer add %s --count %d%s%s", [...]string{"configmaps", "pods", "deployments"}[d-3],
 			1+k.random.Intn(20), [...]string{"", " --list-first"}[k.random.Intn(2)], flags)

@@ -11,7 +11,8 @@
 //	crash n1
 //	say {leader} takes over.
 //
-// Reading order: line.go, condition.go, document.go, section.go, edit.go, typing.go, slider.go, link.go.
+// Reading order: line.go, condition.go, document.go, section.go, edit.go, typing.go, slider.go, link.go,
+// defaults.go.
 package walkthrough
 
 import (

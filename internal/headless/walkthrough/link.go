@@ -17,13 +17,14 @@ import (
 // Prefix begins the fragment of every link to a walkthrough.
 const Prefix = "#walkthrough="
 
-const linkVersion = "1"
+const linkVersion = 2
 
 // Link is a walkthrough and a place in it. As a URL fragment, it reads:
 //
-//	#walkthrough=1.SCRIPT&step=2&choices=0.3&present
+//	#walkthrough=2.SCRIPT&step=2&choices=0.3&present
 //
-// The script is compressed with zlib, whose checksum catches a damaged link, and then encoded as base64url.
+// The script follows a line with the script.Defaults that it was written for, which version 1 lacks. The two are
+// compressed with zlib, whose checksum catches a damaged link, and then encoded as base64url.
 type Link struct {
 	Script  string
 	Step    int   // how many steps have been taken
@@ -35,9 +36,10 @@ type Link struct {
 func (l Link) Fragment() string {
 	var packed bytes.Buffer
 	w := zlib.NewWriter(&packed)
-	_, _ = io.WriteString(w, l.Script) // Writing to memory cannot fail.
+	_, _ = io.WriteString(w, string(script.CurrentDefaults)+"\n"+l.Script) // Writing to memory cannot fail.
 	_ = w.Close()
-	return Prefix + linkVersion + "." + base64.RawURLEncoding.EncodeToString(packed.Bytes()) + l.Place()
+	encoded := base64.RawURLEncoding.EncodeToString(packed.Bytes())
+	return Prefix + strconv.Itoa(linkVersion) + "." + encoded + l.Place()
 }
 
 // Place returns the part of the fragment that follows the script.
@@ -90,25 +92,34 @@ func count(text string) int {
 	return int(n)
 }
 
+// maxDefaultsBytes is the room for the line before the script.
+const maxDefaultsBytes = 256
+
+// unpack returns the script of a link, with the meaning that it had when the link was made.
 func unpack(packed string) (string, error) {
 	damaged := msg.Errorf("This link is incomplete or damaged. Ask its sender for the whole link, or for the file.")
-	version, encoded, _ := strings.Cut(packed, ".")
-	if count(version) > count(linkVersion) {
+	number, encoded, _ := strings.Cut(packed, ".")
+	version := count(number)
+	if version > linkVersion {
 		return "", msg.Errorf("This link needs a newer version of etcdscope.")
 	}
 
 	r, err := zlib.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(encoded)))
-	if err != nil || version != linkVersion {
+	if err != nil || version == 0 {
 		return "", damaged
 	}
-	text, err := io.ReadAll(io.LimitReader(r, script.ScriptBytesMax+1))
+	payload, err := io.ReadAll(io.LimitReader(r, maxDefaultsBytes+script.ScriptBytesMax+1))
+	defaults, text := string(script.FormerDefaults), string(payload)
+	if version > 1 {
+		defaults, text, _ = strings.Cut(text, "\n")
+	}
 	if len(text) > script.ScriptBytesMax {
 		return "", tooLarge()
 	}
-	if err != nil || !utf8.Valid(text) {
+	if err != nil || !utf8.Valid(payload) || len(defaults) >= maxDefaultsBytes || !strings.Contains(defaults, "=") {
 		return "", damaged
 	}
-	return string(text), nil
+	return Pin(text, script.Defaults(defaults)), nil
 }
 
 func tooLarge() error {

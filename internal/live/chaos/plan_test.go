@@ -136,7 +136,7 @@ func TestTheScriptHasOnlyTheFaultThatIsToBlame(t *testing.T) {
 	r.Wait(2 * evidence.Recovery)
 
 	f := r.Collector.Findings(r.World)
-	const want = "config members=3 clients=2 preset=etcd seed=1\n" +
+	const want = "config members=3 clients=2 preset=etcd seed=1 version=3.7 tcp-backoff=true\n" +
 		"run until c1.acknowledged > 0 or c1.watching > 0 within 5m\n" +
 		"run 11.04s\nsplit c1 | n1,n2,n3\nrun 5s\nrepair\n"
 	for _, hasFailed := range []bool{false, true} {

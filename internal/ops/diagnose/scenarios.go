@@ -108,8 +108,9 @@ var partitionScenario = Scenario{Peers: true,
 	Fault: "cut $M - $EACH\n",
 	Symptom: "run until $M.leader == none within $WAIT\n" + probe +
 		"expect leaders == 1 and $M.leader == none for $WAIT\n",
-	Fix:      "heal\n",
-	Recovery: caughtUp}
+	Fix: "heal\n",
+	// etcd 3.6 waits for TCP's next retransmission, which can be two minutes away.
+	Recovery: "run until $M.leader != none within 3m\n" + caughtUp}
 
 var stalledScenario = Scenario{Peers: true, Leads: true,
 	Shows:    msg.Mark("The leader's process is frozen, so the others have elected a new leader."),

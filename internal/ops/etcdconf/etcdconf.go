@@ -6,6 +6,7 @@ package etcdconf
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -27,7 +28,7 @@ type Import struct {
 	Notes    []msg.Text // what was assumed where the text does not say
 	Refusals []msg.Text // why etcd would not start: etcd's own error, or a sentence that says what to change
 
-	Version      version.Etcd // that of the image if Tagged, and otherwise the default of a script
+	Version      version.Etcd // that of the image if Tagged, and otherwise the latest that has the flags
 	Tagged       bool
 	Experimental string // the first --experimental-* flag on a command line, without its dashes
 
@@ -102,6 +103,7 @@ func (imp *Import) resolve(m *member) map[string]string {
 // FromFlags is Read for the flags of one member, except that it assumes no size and no defaults, and does not check
 // whether etcd would start. The settings may be invalid as a combination.
 func FromFlags(flags map[string]string) (imp Import) {
+	imp.Version = latestFor(strings.Join(slices.Collect(maps.Keys(flags)), "\n"))
 	flags = maps.Clone(flags)
 	normalize(flags)
 	imp.add([]map[string]string{flags}, nil)

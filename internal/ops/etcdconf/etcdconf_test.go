@@ -47,7 +47,8 @@ spec:
 			"--advertise-client-urls https://10.0.0.2:4001",
 	} {
 		imp, err := Read(text)
-		if got := strings.ReplaceAll(imp.Line(), `"`, ""); err != nil || got != want {
+		got := strings.TrimSuffix(strings.ReplaceAll(imp.Line(), `"`, ""), " version=3.6") // Only an image has one.
+		if err != nil || got != want {
 			t.Errorf("%s: got %s (%v)", name, got, err)
 		}
 		tls := false
@@ -65,7 +66,7 @@ func TestSettings(t *testing.T) {
 		"etcd --name a --heartbeat-interval 50\netcd --name b --quota-backend-bytes -1": "members=2 heartbeat-interval=50 " +
 			"n1.name=a n2.name=b n2.quota-backend-bytes=-1 n2.heartbeat-interval=100",
 		"etcd --experimental-initial-corrupt-check --feature-gates=StopGRPCServiceOnDefrag=true,CompactHashCheck=true": "" +
-			"members=1 feature-gates=CompactHashCheck=true initial-corrupt-check=true",
+			"members=1 feature-gates=CompactHashCheck=true initial-corrupt-check=true version=3.6",
 		"etcd --max-learners=2 --data-dir=/var/lib/etcd --wal-dir /wal/etcd --pre-vote": "members=1 " +
 			"data-dir=/var/lib/etcd max-learners=2 pre-vote=true",
 		"```yaml\nmax-learners:\u00a02\n```\n": "members=1 max-learners=2",

@@ -67,10 +67,10 @@ func TestWhatEtcdAccepts(t *testing.T) {
 		{"journalctl -u etcd --since today\netcdctl get / --name x\nETCD_MAX_LEARNERS=2", "members=1 max-learners=2"},
 		{"docker run -e ETCD_NAME=a etcd\ndocker run --name box etcd --name b", "members=2 n1.name=a n2.name=b"},
 		{"etcd --experimental-enable-lease-checkpoint --feature-gates=CompactHashCheck=true",
-			"members=1 feature-gates=CompactHashCheck=true,LeaseCheckpoint=true"},
+			"members=1 feature-gates=CompactHashCheck=true,LeaseCheckpoint=true version=3.6"},
 		{"spec:\n  replicas: '5'\n  containers: [{image: etcd}]", "members=5"},
-		{v34 + "ETCD_MAX_LEARNERS=2", "members=1 pre-vote=false snapshot-count=100000"},
-		{v34 + "etcd --pre-vote --snapshot-count=5", "members=1 pre-vote=true snapshot-count=5"},
+		{v34 + "ETCD_MAX_LEARNERS=2", "members=1 pre-vote=false snapshot-count=100000 version=3.6"},
+		{v34 + "etcd --pre-vote --snapshot-count=5", "members=1 pre-vote=true snapshot-count=5 version=3.6"},
 	} {
 		imp, err := Read(c[0])
 		if got := strings.ReplaceAll(imp.Line(), `"`, ""); err != nil || imp.Refusals != nil ||

@@ -34,7 +34,7 @@ func (imp *Import) add(flags []map[string]string, members []*member) {
 		}
 		imp.setFlags(own, usable[0], number, i == 0, cluster != "")
 	}
-	if imp.Version != config.Default().Version {
+	if imp.Tagged || imp.Version != config.Default().Version {
 		imp.Pairs = append(imp.Pairs, imp.versionPair())
 	}
 }

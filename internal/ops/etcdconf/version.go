@@ -44,12 +44,28 @@ func (imp *Import) readVersion(text string, members []*member) {
 			imp.minor, imp.Tagged = minor, true
 		}
 	}
+	if !imp.Tagged {
+		imp.Version = latestFor(text)
+	}
 	for imp.Tagged && imp.Version < version.LatestEtcd() && (imp.Version+1).Traits().Minor <= imp.minor {
 		imp.Version++
 	}
 	if imp.Tagged && imp.minor != imp.Version.Traits().Minor {
 		imp.note(msg.New("etcd 3.%d is not simulated, so the run uses %v.", imp.minor, imp.Version))
 	}
+}
+
+// experimental matches a flag, a variable or a key of a config file, unless it is in a comment.
+var experimental = regexp.MustCompile(`(?m)^[^#\n]*\b(?:experimental-|ETCD_EXPERIMENTAL_)\w`)
+
+// latestFor returns the latest version that knows all the kinds of settings in a text.
+func latestFor(text string) version.Etcd {
+	v := version.LatestEtcd()
+	isExperimental := experimental.MatchString(text)
+	for isExperimental && v.Traits().NoExperimentalFlags {
+		v--
+	}
+	return v
 }
 
 // has reports whether the version in the text has a flag. If the text shows no version, any version will do.

@@ -16,9 +16,9 @@ func TestVersion(t *testing.T) {
 		"docker run quay.io/coreos/etcd:v3.7.1 etcd --pre-vote=true": base + "pre-vote=true version=3.7",
 		"image: bitnami/etcd:3.7\nETCD_MAX_LEARNERS=2\nETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME=1m": base +
 			"max-learners=2 version=3.7",
-		pod("3.5.9-0", old): base + "corrupt-check-time=1m snapshot-count=5",
+		pod("3.5.9-0", old): base + "corrupt-check-time=1m snapshot-count=5 version=3.6",
 		pod("3.10.0-0", ""): base + "snapshot-count=5 version=3.7",
-		pod("3.7.5-0", "") + "---\n" + pod("3.6.4-0", ""): "config preset=etcd members=2 snapshot-count=5",
+		pod("3.7.5-0", "") + "---\n" + pod("3.6.4-0", ""): "config preset=etcd members=2 snapshot-count=5 version=3.6",
 		pod("3.7.5-0", "--feature-gates=PriorityRequest=true"): base +
 			"feature-gates=PriorityRequest=true snapshot-count=5 version=3.7",
 		pod("3.7.5-0", old): "flag provided but not defined: -experimental-corrupt-check-time",

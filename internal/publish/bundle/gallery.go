@@ -61,7 +61,10 @@ var exhibits = []exhibit{
 
 // publish adds the exhibit's picture to files, and returns the fragment of its link.
 func (e *exhibit) publish(files map[string][]byte) (string, error) {
-	setup := strings.ReplaceAll("config preset=etcd "+e.config+";run 100ms;timeout n1;run 1s;"+e.setup+";", ";", "\n")
+	setup := strings.ReplaceAll("run 100ms;timeout n1;run 1s;"+e.setup+";", ";", "\n")
+	if e.config != "" {
+		setup = "config " + e.config + "\n" + setup
+	}
 	before, err := record(setup)
 	if err != nil {
 		return "", err

@@ -122,11 +122,7 @@ func record(text string) (link.Run, error) {
 		return link.Run{}, err
 	}
 	w := r.Run().World
-	run := link.Run{Model: version.Model, At: w.Now()}
-	cfg := w.Config()
-	for _, p := range cfg.Pairs() {
-		run.Config = append(run.Config, link.Pair(p))
-	}
+	run := link.Run{Model: version.Model, Config: link.ConfigOf(w.Config()), At: w.Now()}
 	for _, c := range w.Commanded() {
 		run.Tape = append(run.Tape, link.Timed(c))
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/evanw/esbuild/pkg/api"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/base/locale"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
@@ -37,6 +38,7 @@ func (b *Bundle) options(entries map[string]string) api.BuildOptions {
 			"BINARY_SIZES":    literal(b.sizes),
 			"BLOCK_PATTERNS":  literal(codeblock.Patterns),
 			"CLASS_CONSTANTS": literal(ClassConstants()),
+			"RUN_DEFAULTS":    literal(script.CurrentDefaults),
 			"LANGUAGES":       literal(locale.Languages),
 		},
 	}

@@ -79,7 +79,7 @@ func TestPages(t *testing.T) {
 			`href="../guide/vi/" hreflang="vi"`, "Why etcd needs a majority."},
 		"guide/quorum.html": {"Chapter 2 · 5 min", "at revision 3.", `<svg viewBox`, `href="../lessons/S3/"`,
 			"Split the network", `<section class="g-box"><h2 id="on-a-real-cluster">`, `rel="prev" href="./"`,
-			`rel="next" href="errors/"`, `href="../editor/#walkthrough=1.`, `href="../#v=1`,
+			`rel="next" href="errors/"`, `href="../editor/#walkthrough=2.`, `href="../#v=1`,
 			"etcdctl endpoint health --cluster\n", runbook.Untested, `">journalctl</a>, <a`},
 		"guide/vi/index.html": {`href="quorum.html#mat-thanh-vien"`, `href="../" hreflang="en"`},
 		"guide/vi/quorum.html": {`<html lang="vi"`, vietnamese.Unreviewed, ">Làm sập một follower</button>", "Đặt lại",

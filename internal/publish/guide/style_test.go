@@ -11,8 +11,8 @@ import (
 func TestFiguresStartFromEtcdsDefaults(t *testing.T) {
 	for _, p := range realGuide(t).Pages {
 		for _, s := range p.figures {
-			if !strings.HasPrefix(s.spec.Script, "config preset=etcd ") {
-				t.Errorf("%s:%d: the figure does not start with config preset=etcd", p.Source, s.line)
+			if strings.Contains(s.spec.Script, "preset=") {
+				t.Errorf("%s:%d: the figure names a preset", p.Source, s.line)
 			}
 		}
 	}

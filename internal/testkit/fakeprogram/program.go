@@ -43,7 +43,6 @@ type Program struct {
 // Start returns a run whose cluster is ready.
 func Start(t testing.TB) *Run {
 	cfg := config.Default()
-	cfg.Preset = "etcd"
 	w, err := world.New(cfg, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -43,7 +43,6 @@ func simulate(t *testing.T, version string, fault Fault, round Round) Results {
 		{Key: "preset", Value: "etcd"},
 		{Key: "version", Value: version},
 		{Key: "seed", Value: fmt.Sprint(round + 1)},
-		{Key: "tcp-backoff", Value: "true"},
 		{Key: "max-learners", Value: "4"},
 		{Key: "strict-reconfig-check", Value: fmt.Sprint(round.Strict())},
 	})

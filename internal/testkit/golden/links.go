@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-const linkPrefix = "#walkthrough=1."
+const linkPrefix = "#walkthrough=2."
 
 var packedLink = regexp.MustCompile(regexp.QuoteMeta(linkPrefix) + `[\w-]+`)
 

@@ -28,7 +28,7 @@ const patience = 20 * sim.Second
 
 // set builds the cluster, with the figures of the article.
 func set(members int, off rule.Set) *stage {
-	cfg := config.Default()
+	cfg := config.Default().WithPreset("article")
 	cfg.Members, cfg.Off = members, off
 	w, err := world.New(cfg, nil)
 	return &stage{w, executor.New(executor.OnWorld(w)), err}

@@ -123,7 +123,7 @@ func randomTrial(seed uint64) trial {
 	v := &visitor{Rand: newRandom(seed)}
 	theme := themes[seed%uint64(len(themes))]
 	if seed >= firstSeedWithPrograms {
-		theme.config = pick(v.Rand, "members=3 preset=etcd", "members=3")
+		theme.config = pick(v.Rand, "members=3", "members=3 preset=article")
 		theme.setup, theme.actions = withPrograms.setup, withPrograms.actions
 	} else if seed >= firstSeedWithSites {
 		theme.config, theme.setup, theme.actions = pick(v.Rand, withSites.placements...), "", withSites.actions

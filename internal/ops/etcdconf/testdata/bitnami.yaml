@@ -1,5 +1,5 @@
 # want: initial-cluster=kv-0=http://kv-0.kv.shop:2380,kv-1=http://kv-1.kv.shop:2380
-# want: n1.advertise-client-urls=http://kv-0.kv.shop:2379 max-txn-ops=256
+# want: n1.advertise-client-urls=http://kv-0.kv.shop:2379 max-txn-ops=256 version=3.6
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: tuning}

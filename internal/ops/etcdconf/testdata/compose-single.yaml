@@ -1,5 +1,5 @@
 # want: members=1 n1.advertise-client-urls=http://127.0.0.1:2379 data-dir=/kv
-# want: quota-backend-bytes=3221225472 snapshot-count=100000
+# want: quota-backend-bytes=3221225472 snapshot-count=100000 version=3.6
 # note: cluster of one
 # note: defaults of etcd 3.5
 services:

@@ -1,4 +1,4 @@
-# want: initial-cluster=a=http://a:2380,b=http://b:2380 max-learners=2 n2.snapshot-count=500
+# want: initial-cluster=a=http://a:2380,b=http://b:2380 max-learners=2 n2.snapshot-count=500 version=3.6
 name: shop
 x-env: &env
   ETCD_INITIAL_CLUSTER: a=http://a:2380,b=http://b:2380

@@ -1,4 +1,4 @@
-# want: members=3 data-dir=/mnt/etcd election-timeout=3000 max-request-bytes=2097152
+# want: members=3 data-dir=/mnt/etcd election-timeout=3000 max-request-bytes=2097152 version=3.6
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 nodeRegistration:

@@ -1,4 +1,4 @@
-# want: members=3 election-timeout=5000
+# want: members=3 election-timeout=5000 version=3.6
 # note: 3 are assumed
 version: v1alpha1
 machine:

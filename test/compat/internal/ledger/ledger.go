@@ -10,7 +10,6 @@ import (
 	"os"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/version"
@@ -41,11 +40,7 @@ func (e Entry) String() string {
 
 // Record returns the entry for the run that a world has had so far.
 func Record(name string, w *world.World) (Entry, error) {
-	run, cfg := link.Run{Model: version.Model, At: w.Now(), Hash: link.Digest(w.Hash())}, w.Config()
-	cfg.Memory = 0 // Links do not carry it, and it does not affect a run.
-	for _, p := range cfg.Pairs() {
-		run.Config = append(run.Config, link.Pair(p))
-	}
+	run := link.Run{Model: version.Model, Config: link.ConfigOf(w.Config()), At: w.Now(), Hash: link.Digest(w.Hash())}
 	for _, c := range w.Commanded() {
 		run.Tape = append(run.Tape, link.Timed(c))
 	}
@@ -80,11 +75,7 @@ func start(fragment string) (*world.World, link.Run, error) {
 	if err != nil {
 		return nil, run, err
 	}
-	var pairs []config.Pair
-	for _, p := range run.Config {
-		pairs = append(pairs, config.Pair(p))
-	}
-	cfg, err := config.Parse(pairs)
+	cfg, err := run.Settings()
 	if err != nil {
 		return nil, run, err
 	}

@@ -204,7 +204,9 @@ func (s *Status) isUnsettled(leader *etcd.Member, reached say.Hosts) bool {
 	node := leader.Node()
 	followers := s.among(reached, func(m *etcd.Member) bool {
 		follows := m.Node().Lead() == leader.ID() && m.Node().Term() == node.Term()
-		return follows && !m.Stopping() && !m.Disk().Stalled
+		_, isUnreached := s.w.AwaitsTCP(s.Leader, s.host(m))
+		_, isUnheard := s.w.AwaitsTCP(s.host(m), s.Leader)
+		return follows && !m.Stopping() && !m.Disk().Stalled && !isUnreached && !isUnheard
 	})
 	// A member in a later term deposes the leader with its first reply, even over a link that works only one way.
 	rivals := s.among(s.hostsOf(s.w.Members()), func(m *etcd.Member) bool {

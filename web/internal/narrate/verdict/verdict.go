@@ -75,7 +75,7 @@ func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
 	isAfterFault := j.experiment.Faulted || !v.IsRoutine
 	v.Findings = slices.Concat(j.requests(), j.programs(), j.watches(), j.writes(), j.heldUpWatches(), j.losses(),
 		j.leaseTroubles(), j.holders(isAfterFault), j.services(), j.frozenLeases(), j.corruption(), j.aftermath(),
-		j.recovery(), j.writeCost(), j.load(v.Repair.IsZero()))
+		j.backoff(), j.recovery(), j.writeCost(), j.load(v.Repair.IsZero()))
 	order.Stable(v.Findings, func(a, b Finding) int { return b.urgency() - a.urgency() })
 	v.Findings = v.Findings[:min(len(v.Findings), maxFindings)]
 	v.Repair = withLimits(v.Repair, v.Findings)

@@ -44,6 +44,7 @@ func TestOneCommandIsNotJoined(t *testing.T) {
 		"kubectl exec etcd-n1 -- etcdctl get a", "lock job etcdctl put a 1", "etcdctl put a 1; etcdctl get a",
 		"at 1s crash n1", "ETCDCTL_API=3 etcdctl get a", "timeout 5 etcdctl watch a", "put a 1 && get a",
 		"put action defrag", "put next clear", "put version 1", "get version",
+		"choice $moment The file: grown as Before, shrunk as After defrag",
 	} {
 		if err := joined(line); err != nil {
 			t.Errorf("%s: %v", line, err)

@@ -27,8 +27,12 @@ func joined(text string) error {
 		return nil
 	}
 	words := shellWord.FindAllString(lines[0].Text, 100) // The second line begins early, or not at all.
+	limit := len(words)
+	if limit > 0 && (words[0] == "choice" || words[0] == "slider") {
+		limit-- // Its last label may end in any word, such as "defrag".
+	}
 	var starts []int
-	for i := 1; i < len(words); i++ {
+	for i := 1; i < limit; i++ {
 		if mayBeginLine(words[:i], words[i]) {
 			starts = append(starts, i)
 		}
@@ -75,7 +79,8 @@ func isWholeLine(words []string) bool {
 	if err != nil || len(p.Setup.Lines) == 0 {
 		return err == nil
 	}
-	if r, _ := script.ParseLine(text); r.Refusal != nil { // as for "put key", which lacks its value
+	command, _, _ := strings.Cut(text, " | ")
+	if r, _ := script.ParseLine(command); r.Refusal != nil { // as for "put key", which lacks its value
 		return false
 	}
 	_, err = p.compile(p.Setup.Lines, nil)

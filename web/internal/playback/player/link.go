@@ -16,11 +16,7 @@ func Decode(fragment string) (link.Run, error) {
 
 // LinkOf returns the link to the start of a run.
 func LinkOf(cfg config.Config, tape []world.Timed) link.Run {
-	l := link.Run{Model: version.Model}
-	cfg.Memory = 0 // It depends on the machine.
-	for _, pair := range cfg.Pairs() {
-		l.Config = append(l.Config, link.Pair(pair))
-	}
+	l := link.Run{Model: version.Model, Config: link.ConfigOf(cfg)}
 	for _, t := range tape {
 		l.Tape = append(l.Tape, link.Timed(t))
 	}
@@ -36,11 +32,7 @@ func tapeOf(l link.Run) (tape []world.Timed) {
 
 // BeginLink replaces the run with that of a link, at its start.
 func (p *Player) BeginLink(l link.Run) error {
-	var settings []config.Pair
-	for _, pair := range l.Config {
-		settings = append(settings, config.Pair(pair))
-	}
-	cfg, err := config.Parse(settings)
+	cfg, err := l.Settings()
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -79,8 +80,10 @@ func (m *Moment) clusterMenu() (items []Item) {
 	given := strings.Fields(m.Document.Start().Value(walkthrough.Config))
 	add := func(title, key string, choice named) {
 		pair := key + "=" + choice.value
+		isGiven := slices.ContainsFunc(given, func(other string) bool { return strings.HasPrefix(other, key+"=") })
+		isDefault := key == "preset" && choice.value == script.SettingOf(key).Default
 		items = append(items, Item{Group: title, Label: tr.Lookup(choice.label), Detail: tr.Lookup(choice.detail),
-			Text: "config " + pair, Checked: slices.Contains(given, pair)})
+			Text: "config " + pair, Checked: slices.Contains(given, pair) || isDefault && !isGiven})
 	}
 	for n := range strings.FieldsSeq("1 2 3 4 5 7") {
 		add(tr.T("Members"), "members", named{value: n, label: n})

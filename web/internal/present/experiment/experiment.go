@@ -89,10 +89,9 @@ func Observe(fragment, press string, observe func(*world.World)) (Episode, error
 
 // begin sets up the cluster, with two writes in its logs.
 func (d *director) begin() {
-	cfg := config.Latest()
+	cfg := config.Default()
 	cfg.Members = members
 	cfg.Clients = 2
-	cfg.Preset = "etcd"
 	cfg.Seed = seed
 	d.err = d.play.Begin(cfg, nil)
 	d.follow(isSettled)

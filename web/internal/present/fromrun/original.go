@@ -49,11 +49,7 @@ func (a *action) span() sim.Time { return a.to - a.from }
 func (a *action) isOpenEnded() bool { return a.span() == 0 }
 
 func replay(l link.Run) (*original, error) {
-	var pairs []config.Pair
-	for _, p := range l.Config {
-		pairs = append(pairs, config.Pair(p))
-	}
-	cfg, err := config.Parse(pairs)
+	cfg, err := l.Settings()
 	if err != nil {
 		return nil, err
 	}

@@ -155,7 +155,7 @@ func (q query) answer() string {
 // run starts with only the commands, because the Keys view would give the answer away.
 func (q query) run(option int) run {
 	r := run{title: tr.T("Watch it run"), view: "console", stepView: "keys",
-		settings: []string{"preset=etcd members=3 clients=1"}}
+		settings: []string{"members=3 clients=1"}}
 	r.situation = q.inWords()
 	for _, c := range q.Commands {
 		r.setup = append(r.setup, commandText(c))

@@ -6,7 +6,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/etcdconf"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
@@ -46,18 +45,6 @@ func (i Imported) Members() int {
 		return 0
 	}
 	return cfg.Members
-}
-
-// Choice returns the version to select: that of the image, or else the latest that accepts the flags.
-func (i Imported) Choice() version.Etcd {
-	if i.Tagged {
-		return i.Version
-	}
-	v := version.LatestEtcd()
-	for v > 0 && i.CheckVersion(v) != nil {
-		v--
-	}
-	return v
 }
 
 // Settings returns the settings as key=value, apart from the three that the form has buttons for.

@@ -61,7 +61,7 @@ func (d *Dialog) showImport() {
 		form := d.env.El("fresh-form")
 		form.Find(`[name=members][value="`+strconv.Itoa(n)+`"]`).Set("checked", true)
 		form.Find("[name=preset][value=etcd]").Set("checked", true)
-		form.Find(`[name=version][value="`+imported.Choice().String()+`"]`).Set("checked", true)
+		form.Find(`[name=version][value="`+imported.Version.String()+`"]`).Set("checked", true)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 )
 
@@ -125,7 +124,7 @@ func (l *Logs) config() (config.Config, error) {
 	// Even an empty "down" makes it a run with a starting state, which opens paused.
 	pairs := []config.Pair{
 		{Key: "preset", Value: "raft"}, {Key: "members", Value: strconv.Itoa(l.members)}, {Key: "clients", Value: "1"},
-		{Key: "version", Value: version.LatestEtcd().String()}, {Key: "down", Value: strings.Join(down, ",")},
+		{Key: "down", Value: strings.Join(down, ",")},
 	}
 	for _, key := range keys {
 		value := l.typed[key]

@@ -48,8 +48,11 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 	for _, a := range advanced {
 		s := script.SettingOf(a.key)
 		placeholder := cmp.Or(s.Default, tr.T("as in the preset"))
-		if a.key == "memory" {
+		switch a.key {
+		case "memory":
 			placeholder = cmp.Or(c.Memory, placeholder)
+		case "tcp-backoff":
+			placeholder = tr.T("as in the preset")
 		}
 		settings.Add(h.El("label", h.Title(tr.Lookup(s.Text)), tr.Lookup(a.label),
 			widget.Setting(a.key, h.Attr("placeholder", placeholder))))

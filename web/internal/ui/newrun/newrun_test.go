@@ -38,7 +38,7 @@ func TestImportChoosesAVersion(t *testing.T) {
 	for text, want := range map[string]string{
 		"etcd --name cp-1": "3.7", old: "3.6", "docker run etcd:v3.5.9 etcd --name cp-1": "3.6",
 	} {
-		if got := Import(text).Choice().String(); got != want {
+		if got := Import(text).Version.String(); got != want {
 			t.Errorf("%s selects %s, want %s", text, got, want)
 		}
 	}

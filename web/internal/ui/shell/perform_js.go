@@ -262,7 +262,7 @@ func (s *Shell) openTour() {
 		s.keeper.ExpectNewRun()
 	}
 	if run := s.env.Frame.Run; run.Example || s.welcome { // The tour begins before the first election.
-		s.ask(wire.Action{Kind: wire.Fresh, Text: "preset=etcd version=" + run.Etcd}, wire.Action{Kind: wire.Pause})
+		s.ask(wire.Action{Kind: wire.Fresh, Text: "version=" + run.Etcd}, wire.Action{Kind: wire.Pause})
 	}
 	s.welcome = false
 	s.sidebar.OpenTable(sidebar.Tour)

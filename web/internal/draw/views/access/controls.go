@@ -20,7 +20,7 @@ shell 'etcdctl auth enable'`
 
 func startExample() action.Control {
 	return action.Control{Label: tr.T("Start a new run with users"),
-		Action: inspect.Play("config members=3 preset=etcd", "run until leader", exampleSetup)}
+		Action: inspect.Play("config members=3", "run until leader", exampleSetup)}
 }
 
 func (m *Model) controls() []action.Control {

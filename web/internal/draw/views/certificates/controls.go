@@ -11,7 +11,7 @@ import (
 
 func startKubeadm() action.Control {
 	return action.Control{Label: tr.T("Start a new run with kubeadm"),
-		Action: inspect.Play("config hosts=kubeadm members=3 preset=etcd", "run 8s")}
+		Action: inspect.Play("config hosts=kubeadm members=3", "run 8s")}
 }
 
 func (m *Model) controls(f *wire.Frame) []action.Control {

@@ -17,7 +17,7 @@ import (
 )
 
 // flood fills a small quota, because the default one would take hours.
-const flood = `config preset=etcd quota=2MiB
+const flood = `config quota=2MiB
 run until leader
 controlplane start
 ` + inspect.AwaitServer + `

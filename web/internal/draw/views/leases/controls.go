@@ -22,7 +22,7 @@ const (
 )
 
 // Example is a run with two kinds of service, a lock and a load balancer.
-const Example = `config preset=etcd clients=4
+const Example = `config clients=4
 run until leader
 run 200ms
 name c1 payments-1
@@ -242,7 +242,7 @@ func (all Clients) startMenu() action.Menu {
 	}
 	if all.Free() == nil && len(all) < sim.MaxClients {
 		menu.Items = append(menu.Items,
-			play(tr.T("Start over, with room for four programs"), "config preset=etcd clients=4", "run until leader"))
+			play(tr.T("Start over, with room for four programs"), "config clients=4", "run until leader"))
 	}
 	return menu
 }

@@ -234,7 +234,7 @@ func (m *Model) drawSizes(c *picture.Canvas, box scene.Rect) {
 			c.Write(column.X+column.W/2, box.Y+rowHeight*(float64(i)+0.5), strconv.Itoa(n), style)
 		}
 		c.Clickable(id, column, tr.N(size, "Start a new cluster with %d member", "Start a new cluster with %d members", size),
-			resize(size, c.Frame.Run.Preset, c.Frame.Run.Seed))
+			resize(size, &c.Frame.Run))
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/readings"
 	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Quorum view.
@@ -64,6 +65,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 }
 
 // resize returns the action that starts a new run of another size.
-func resize(members int, preset string, seed uint64) action.Action {
-	return inspect.Play(fmt.Sprintf("config members=%d preset=%s seed=%d", members, preset, seed), "run until leader")
+func resize(members int, run *wire.Run) action.Action {
+	settings := fmt.Sprintf("config members=%d preset=%s version=%s seed=%d", members, run.Preset, run.Etcd, run.Seed)
+	return inspect.Play(settings, "run until leader")
 }

@@ -266,7 +266,7 @@ func TestAStaleMemberIsNotHealthy(t *testing.T) {
 	if header.Verdict(u.frame) != "Degraded" {
 		t.Errorf("the cluster is %s before n1 has caught up", header.Verdict(u.frame))
 	}
-	u.run("run 500ms")
+	u.run("run 2s")
 	if header.Verdict(u.frame) != "Healthy" {
 		t.Errorf("the cluster stays %s", header.Verdict(u.frame))
 	}
