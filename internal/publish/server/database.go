@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -38,6 +39,9 @@ func openDatabase(ctx context.Context, file string, shared bool) (*database, err
 	if err != nil {
 		return nil, err
 	}
+	if err := createPrivate(file); err != nil {
+		return nil, errors.Join(err, lock.Unlock())
+	}
 	// With synchronous(full), a run that the server has confirmed also survives a power failure.
 	conn, err := openSQLite(file, "rwc", "journal_mode(wal)", "synchronous(full)",
 		fmt.Sprintf("max_page_count(%d)", databaseLimits.bytes/pageBytes))
@@ -48,7 +52,28 @@ func openDatabase(ctx context.Context, file string, shared bool) (*database, err
 	if err := site.Migrate(ctx, conn); err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", file, err), db.Close())
 	}
+	makePrivate(file)
 	return db, nil
+}
+
+// createPrivate creates a missing database before SQLite can, which would let every user read it. The database holds
+// students' names and the commands of shared runs, and its directory may be open to others.
+func createPrivate(file string) error {
+	created, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return created.Close()
+}
+
+// makePrivate corrects a database that already existed, and the -shm file, whose mode the driver cannot be told.
+func makePrivate(file string) {
+	for _, suffix := range sidecars {
+		_ = os.Chmod(file+suffix, 0o600) // A volume may have no modes, or another owner who has chosen them.
+	}
 }
 
 func (db *database) Close() error { return errors.Join(db.DB.Close(), db.lock.Unlock()) }
@@ -72,6 +97,7 @@ func lockDatabase(file string, shared bool) (*flock.Flock, error) {
 // openSQLite opens a file in one of SQLite's URI modes, such as "rw" or "rwc".
 func openSQLite(file, mode string, pragmas ...string) (*sql.DB, error) {
 	settings := url.Values{"mode": {mode}, "_pragma": append([]string{"busy_timeout(10000)"}, pragmas...)}
+	settings.Set("modeof", file) // The -wal and -journal files get the database's permissions.
 	db, err := sql.Open("sqlite3", fileURI(file)+"?"+settings.Encode())
 	if err == nil {
 		db.SetMaxOpenConns(8) // Each connection has its own copy of SQLite's memory.
