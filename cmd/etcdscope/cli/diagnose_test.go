@@ -76,12 +76,12 @@ func TestDiagnoseJSONRanksCauses(t *testing.T) {
 }
 
 func TestDiagnoseScriptRuns(t *testing.T) {
-	_, script, _ := terminal(threeMembers+overQuota, "diagnose", "-script", "top")
+	_, script, _ := terminal(threeMembers+overQuota, "diagnose", "-script", "top", "-anonymous=false")
 	if code, out, errs := terminal(script, "run", "-only", "c1", "-"); code != ok || !strings.Contains(script, "cp-3=") ||
 		!strings.Contains(out, "database space exceeded") || !strings.Contains(script, "alarm disarm") {
 		t.Errorf("got %d: %s\nfrom:\n%s", code, errs, script)
 	}
-	_, script, _ = terminal(threeMembers+overQuota, "diagnose", "-script", "top", "-anonymous")
+	_, script, _ = terminal(threeMembers+overQuota, "diagnose", "-script", "top")
 	if script == "" ||
 		strings.Contains(script, "cp-") {
 		t.Errorf("got:\n%s", script)

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/base/redact"
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
@@ -55,6 +56,7 @@ func Read(text string) (Import, error) {
 	if err != nil {
 		return Import{}, err
 	}
+	text = redact.Text(text)
 	members, notes, err := readMembers(text)
 	if err != nil && len(members) > 0 {
 		return Import{Flags: members[0].flags()}, err

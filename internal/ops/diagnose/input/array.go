@@ -108,7 +108,7 @@ func (a *array) add(c byte) {
 func (r *Reader) endElement() {
 	a := &r.array
 	l := a.first
-	l.Text = strings.TrimSpace(unquote(string(a.element)))
+	l.Text = r.secrets.Line(strings.TrimSpace(unquote(string(a.element))))
 	a.counter = r.classify(l, l.Text)
 	if a.counter == nil {
 		a.counter = r.otherKind(l.Text, []Line{l.Quote()})

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/redact"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -84,6 +85,7 @@ type Reader struct {
 	Unknown []Line // the first few
 
 	bytes   int64
+	secrets redact.Filter // sees each record once it is whole, and before anything else does
 	entry   Entry
 	open    map[string]*Histogram // by name and labels: the histograms whose lines are being read
 	partial string                // the pieces so far of a line that a container runtime has split
@@ -142,6 +144,7 @@ func (r *Reader) Read(name string, file io.Reader) error {
 
 // line reads one line, which may continue a JSON value.
 func (r *Reader) line(l Line) {
+	l.Text = r.secrets.Line(l.Text)
 	content := withoutMarkdown(strings.TrimSpace(l.Text))
 	if r.depth > 0 && (strings.HasPrefix(content, `{"level"`) || r.value.text.Len() > blockMax ||
 		!continuesJSON(content)) {
