@@ -55,6 +55,14 @@ var subcommands = []struct {
 
 // Main carries out a command line and returns the exit code.
 func Main(args []string, s Streams) int {
+	for _, stream := range []*io.Writer{&s.Out, &s.Err} {
+		if isTerminal(*stream) {
+			guarded := &terminalWriter{terminal: unescaped(*stream)}
+			defer guarded.flush()
+			*stream = guarded
+		}
+	}
+
 	if len(args) == 0 {
 		fmt.Fprint(s.Err, overview())
 		return usage

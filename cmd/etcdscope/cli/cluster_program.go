@@ -39,7 +39,7 @@ const signaled = 128
 func (c *liveCluster) runProgram(interrupted context.Context, stopped chan error) (int, error) {
 	program := exec.Command(c.options.program[0], c.options.program[1:]...)
 	program.Env = append(os.Environ(), c.instance.Environment()...)
-	program.Stdin, program.Stdout, program.Stderr = c.streams.In, c.streams.Out, c.notices.shared()
+	program.Stdin, program.Stdout, program.Stderr = c.streams.In, unescaped(c.streams.Out), c.notices.shared()
 
 	// The cluster outlives an interrupted program and its children, which may want to release their locks.
 	signals := make(chan os.Signal, 1)

@@ -116,7 +116,7 @@ func (n *notices) Write(text []byte) (int, error) {
 // shared returns the stream for a program that prints beside the notices. A file is passed on as it is, so that the
 // program can tell whether it is a terminal.
 func (n *notices) shared() io.Writer {
-	if file, is := n.out.to.(*os.File); is {
+	if file, is := unescaped(n.out.to).(*os.File); is {
 		return file
 	}
 	return n.out

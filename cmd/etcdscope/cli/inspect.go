@@ -127,7 +127,7 @@ func (in *inspection) run(name string) (damaged bool, err error) {
 // status shows progress in a terminal, on a line that the next status replaces.
 func (in *inspection) status(line string) {
 	if isTerminal(in.Err) {
-		_, _ = fmt.Fprintf(in.Err, "\r%-30s\r", line)
+		_, _ = fmt.Fprintf(unescaped(in.Err), "\r%-30s\r", line)
 	}
 }
 

@@ -57,7 +57,7 @@ func (w welcome) print(out io.Writer) {
 		fmt.Fprintf(&b, "Students scan this code or open %s\n", w.class.URL)
 		b.WriteString(qrCode(w.class.URL, isTerminal(out)))
 	}
-	_, _ = fmt.Fprintln(out, b.String())
+	_, _ = fmt.Fprintln(unescaped(out), b.String())
 }
 
 // qrCode draws a link in half blocks. With colors it sets its own, so it is also right on a light background.
@@ -98,6 +98,9 @@ func (w welcome) offerBrowser(now bool, s Streams) {
 }
 
 func isTerminal(stream any) bool {
+	if _, is := stream.(*terminalWriter); is {
+		return true
+	}
 	f, isFile := stream.(*os.File)
 	return isFile && term.IsTerminal(int(f.Fd()))
 }
