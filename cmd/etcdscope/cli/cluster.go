@@ -49,6 +49,9 @@ func runCluster(args []string, s Streams) int {
 	if err != nil {
 		return usageError("cluster", err, s)
 	}
+	if err := o.checkFiles(); err != nil {
+		return failure("cluster", err, s)
+	}
 	defer budget.New(budget.Process{}, o.config.MemoryBudget()).Limit()()
 
 	interrupted, stop := signal.NotifyContext(context.Background(), stopSignals()...)
@@ -98,9 +101,6 @@ func (c *liveCluster) open(ctx context.Context) (err error) {
 
 	var record io.Writer
 	if o.record != "" {
-		if hasContents(o.record) {
-			return fmt.Errorf("%s already exists. Remove it, or record to another file", o.record)
-		}
 		c.file = &lazyFile{name: o.record}
 		record = c.file
 	}
@@ -192,7 +192,7 @@ func (c *liveCluster) run(interrupted context.Context) (code int, err error) {
 	stop()
 	err = errors.Join(err, <-stopped)
 	<-scriptEnded
-	c.warnOfMissedFaults()
+	c.checkMissedFaults()
 	return code, err
 }
 
@@ -209,12 +209,6 @@ func (c *liveCluster) saveRecording() error {
 	return nil
 }
 
-// hasContents reports whether writing a file would destroy something. A run with real programs cannot be repeated.
-func hasContents(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.Mode().IsRegular() && info.Size() > 0
-}
-
 // lazyFile is created only when the cluster is sure to start, so that a mistake leaves no file behind.
 // What is written before that stays in the log's buffer.
 type lazyFile struct {
@@ -224,5 +218,11 @@ type lazyFile struct {
 
 func (f *lazyFile) create() (err error) {
 	f.File, err = os.OpenFile(f.name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	return err
+	if err != nil {
+		return err
+	}
+	if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
+		_ = f.Chmod(0o600) // It may have existed, empty. Some file systems have no modes.
+	}
+	return nil
 }

@@ -25,11 +25,12 @@ type clusterOptions struct {
 	token, site, record string
 	scriptFile          string
 
-	chaos          bool
-	runs           int
-	length         time.Duration // of --for
-	report, strict bool
-	reportFile     string
+	chaos      bool
+	runs       int
+	length     time.Duration // of --for
+	report     bool
+	strict     bool // a suspicion fails the run, and so does a test that has not taken place
+	reportFile string
 
 	config  config.Config
 	script  []script.Statement
@@ -59,7 +60,8 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 	})
 	f.BoolVar(&o.report, "report", false, "report on the program without --chaos too")
 	f.StringVar(&o.reportFile, "report-json", "", "also save the report to `FILE` as JSON")
-	f.BoolVar(&o.strict, "strict", false, "exit with 1 on a suspicion, or if no fault affects the program")
+	f.BoolVar(&o.strict, "strict", true, "exit with 1 on a suspicion, a fault that never ran, or if nothing was "+
+		"tested; --strict=false turns that off")
 	f.BoolVar(&o.open, "open", false, "show the cluster in your browser")
 	f.StringVar(&o.record, "record", "", "save the run to `FILE`, with the programs' data")
 	f.StringVar(&o.token, "token", "", "the `TEXT` that control requests need (default random)")
@@ -93,7 +95,9 @@ func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
 	if err := cmp.Or(o.checkChaos(), o.configure(settings, s)); err != nil {
 		return nil, err
 	}
-	o.report = o.report || o.chaos || o.strict || o.reportFile != "" || o.runs > 1
+	asksForStrict := false // Only a report has suspicions to be strict about.
+	f.Visit(func(given *flag.Flag) { asksForStrict = asksForStrict || given.Name == "strict" && o.strict })
+	o.report = o.report || o.chaos || asksForStrict || o.reportFile != "" || o.runs > 1
 	if len(o.program) > 0 {
 		_, err = exec.LookPath(o.program[0])
 	}

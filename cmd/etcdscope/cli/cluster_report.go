@@ -31,7 +31,7 @@ func (c *liveCluster) printReport(r *runReport) {
 	defer func() { _, _ = c.notices.Write([]byte(b.String())) }()
 
 	w.line("")
-	w.paragraph("", fmt.Sprintf("Seed %d: %s %s", r.Seed, outcomeOf(r), r.Summary))
+	w.paragraph("", fmt.Sprintf("Seed %d: %s %s", r.Seed, c.outcomeOf(r), r.Summary))
 	w.faults(r)
 	w.suspicions(r.Suspicions)
 	w.undecided(r.Undecided)
@@ -43,7 +43,7 @@ func (c *liveCluster) printReport(r *runReport) {
 	c.printReplay(w, r)
 }
 
-func outcomeOf(r *runReport) string {
+func (c *liveCluster) outcomeOf(r *runReport) string {
 	var parts []string
 	if r.IsInterrupted {
 		parts = append(parts, "the run was interrupted")
@@ -65,6 +65,8 @@ func outcomeOf(r *runReport) string {
 		return strings.Join(parts, ", and ") + "."
 	case r.HasFailed:
 		return "the cluster stopped with an error."
+	case !r.IsTouched && c.options.runs > 1: // Other runs may make up for it.
+		return "this run proves nothing."
 	case !r.IsTouched:
 		return "nothing was tested."
 	}
@@ -177,8 +179,8 @@ func (c *liveCluster) hints(r *runReport) (list []string) {
 		list = append(list, fmt.Sprintf("The run was too short for an outage that outlasts the program's leases. "+
 			"Use --for %v or more.", time.Duration(needs)*time.Microsecond))
 	}
-	if len(r.Suspicions) > 0 && !o.strict {
-		list = append(list, "Suspicions can be wrong, so they change the exit code only with --strict.")
+	if len(r.Suspicions) > 0 && o.strict {
+		list = append(list, "A suspicion fails the run. If it is wrong about your program, pass --strict=false.")
 	}
 	return list
 }
@@ -211,7 +213,9 @@ func (c *liveCluster) replayCommand(r *runReport) string {
 		words = append(words, "--for", o.length.String())
 	}
 	if len(r.Suspicions) > 0 {
-		words = append(words, "--strict")
+		words = append(words, "--report")
+	} else if !o.strict {
+		words = append(words, "--strict=false")
 	}
 	if len(o.program) > 0 {
 		words = append(words, "--runs", "5", "--")

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
 	"slices"
 
@@ -38,9 +37,6 @@ func (o *clusterOptions) savesFailure() bool { return o.chaos || o.runs > 1 }
 func runTrials(interrupted context.Context, o *clusterOptions, s Streams, n *notices) (code int) {
 	runs := []runReport{}
 	save := func() error { return saveReports(o.reportFile, runs) }
-	if err := save(); err != nil { // It is better to find out before the runs than after them.
-		return failure("cluster", err, s)
-	}
 
 	for i := 0; i < o.runs && code == ok && interrupted.Err() == nil; i++ {
 		own := *o
@@ -50,6 +46,10 @@ func runTrials(interrupted context.Context, o *clusterOptions, s Streams, n *not
 			return failure("cluster", err, s)
 		}
 		if i == 0 {
+			if err := save(); err != nil { // An earlier report must not pass for this one if we are killed.
+				c.instance.Close()
+				return failure("cluster", err, s)
+			}
 			c.greet()
 		}
 		c.announce(i)
@@ -133,41 +133,4 @@ func saveReports(name string, runs []runReport) error {
 		return err
 	}
 	return os.WriteFile(name, append(text, '\n'), 0o600)
-}
-
-// saveFailure writes a run's script and its recording into the working directory.
-func (c *liveCluster) saveFailure(r *runReport) (err error) {
-	if r.Requests == 0 {
-		return nil
-	}
-	stem := unusedStem(fmt.Sprint("etcdscope-seed-", r.Seed))
-	if r.script != "" {
-		if err := os.WriteFile(stem+".etcd", []byte(r.script), 0o600); err != nil {
-			return err
-		}
-		r.ScriptFile = stem + ".etcd"
-	}
-
-	if c.file != nil {
-		r.RecordingFile = c.file.name
-		return nil
-	}
-	if err := os.WriteFile(stem+".rec", c.log.Text(), 0o600); err != nil {
-		return err
-	}
-	r.RecordingFile = stem + ".rec"
-	return nil
-}
-
-// unusedStem returns a name, with a number if need be, that neither a script nor a recording has.
-func unusedStem(name string) string {
-	isFree := func(file string) bool {
-		_, err := os.Lstat(file)
-		return err != nil // If it is not for want of the file, writing it will say so.
-	}
-	stem := name
-	for number := 2; !isFree(stem+".etcd") || !isFree(stem+".rec"); number++ {
-		stem = fmt.Sprint(name, "-", number)
-	}
-	return stem
 }

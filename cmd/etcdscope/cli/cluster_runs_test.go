@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -36,6 +37,8 @@ func wantAll(t *testing.T, output string, wanted ...string) {
 func TestChaosStopsAtAFailureAndSavesWhatRepeatsIt(t *testing.T) {
 	program := programThat("put until it fails")
 	t.Chdir(t.TempDir())
+	temporary := t.TempDir()
+	t.Setenv("TMPDIR", temporary)
 	code, _, stderr := runClusterWith(t, "", append([]string{"--chaos", "--runs", "3", "seed=4", "members=1",
 		"--report-json", "report.json"}, program...)...)
 	runs := reportsIn(t, "report.json")
@@ -43,7 +46,16 @@ func TestChaosStopsAtAFailureAndSavesWhatRepeatsIt(t *testing.T) {
 		t.Fatalf("exit code %d with %+v:\n%s", code, runs, stderr)
 	}
 	wantAll(t, stderr, "Seed 4: the program exited with code 1", "drop-next-answer c1 --write",
-		"1 failed write was applied anyway", "not deterministic", "--script etcdscope-seed-4.etcd", "etcdscope-seed-4.rec")
+		"1 failed write was applied anyway", "not deterministic", "--script etcdscope-seed-4.etcd", runs[0].RecordingFile)
+
+	left, _ := filepath.Glob("*")
+	private := filepath.Dir(runs[0].RecordingFile)
+	if !slices.Equal(left, []string{"etcdscope-seed-4.etcd", "report.json"}) || filepath.Dir(private) != temporary {
+		t.Errorf("the working directory has %v, and the recording is in %s", left, private)
+	}
+	if modeOf(t, private) != 0o700 || modeOf(t, runs[0].RecordingFile) != 0o600 {
+		t.Error("other users can read the recording")
+	}
 
 	if code, output := runMain("import", runs[0].RecordingFile); code != ok {
 		t.Errorf("the recording does not replay: %s", output)
@@ -53,14 +65,14 @@ func TestChaosStopsAtAFailureAndSavesWhatRepeatsIt(t *testing.T) {
 	if code != bad || contentsOf(t, runs[0].RecordingFile) != first {
 		t.Errorf("exit code %d, or the first recording was overwritten:\n%s", code, stderr)
 	}
-	wantAll(t, stderr, "with 1 member", "dropped answer", "etcdscope-seed-4-2.rec")
+	wantAll(t, stderr, "with 1 member", "dropped answer", "etcdscope-seed-4.rec")
 }
 
-func TestASuspicionChangesTheExitCodeOnlyWithStrict(t *testing.T) {
+func TestASuspicionFailsUnlessStrictIsOff(t *testing.T) {
 	// A retry undoes c2's write. That needs no quiet spell, so the program can exit at once.
 	program := programThat("drop-next-answer c1 --write", "put in vain", "put on c2", "put")
 	file := filepath.Join(t.TempDir(), "report.json")
-	for flag, want := range map[string]int{"--report": ok, "--strict": bad} {
+	for flag, want := range map[string]int{"--report": bad, "--strict": bad, "--strict=false": ok} {
 		code, _, stderr := runClusterWith(t, "", append([]string{flag, "--report-json", file}, program...)...)
 		r := reportsIn(t, file)[0]
 		if code != want || r.ExitCode != ok || len(r.Suspicions) != 1 || r.Suspicions[0].Kind != "applied-twice" {
@@ -72,17 +84,26 @@ func TestASuspicionChangesTheExitCodeOnlyWithStrict(t *testing.T) {
 
 func TestTheReportSaysWhenNothingWasTested(t *testing.T) {
 	t.Chdir(t.TempDir())
-	_, _, stderr := runClusterWith(t, "", append([]string{"--report"}, programThat("put", "reset c2", "put")...)...)
-	wantAll(t, stderr, "nothing was tested", "No fault affected any request")
+	program := programThat("put", "reset c2", "put")
+	for flags, want := range map[string]int{
+		"--report": bad, "--strict": bad, "--runs 2": bad, "--report-json " + fileWith(t, ""): bad,
+		"--report --strict=false": ok,
+	} {
+		code, _, stderr := runClusterWith(t, "", append(strings.Fields(flags), program...)...)
+		wantAll(t, stderr, "nothing was tested", "No fault affected any request")
+		if code != want {
+			t.Errorf("%s: exit code %d, want %d", flags, code, want)
+		}
+	}
 
 	code, _, stderr := runClusterWith(t, "", append([]string{"--chaos", "--runs", "5"}, programThat()...)...)
 	wantAll(t, stderr, "sent no requests", "ETCDCTL_ENDPOINTS", "so nothing was tested")
-	if files, _ := os.ReadDir("."); code != ok || len(files) > 0 {
+	if files, _ := os.ReadDir("."); code != bad || len(files) > 0 {
 		t.Errorf("exit code %d, and it has left %v", code, files)
 	}
-	code, _, stderr = runClusterWith(t, "", append([]string{"--chaos", "--strict"}, programThat()...)...)
-	if code != bad {
-		t.Errorf("with --strict, the exit code is %d:\n%s", code, stderr)
+	code, _, stderr = runClusterWith(t, "", append([]string{"--chaos", "--strict=false"}, programThat()...)...)
+	if code != ok {
+		t.Errorf("with --strict=false, the exit code is %d:\n%s", code, stderr)
 	}
 }
 

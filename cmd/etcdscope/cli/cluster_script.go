@@ -23,12 +23,23 @@ func (c *liveCluster) startScript() <-chan struct{} {
 			c.scriptFailed.Store(true)
 			c.notices.add(fmt.Sprintf("%s:%d:%d: %v", name, failure.Pos.Line, failure.Pos.Col, failure))
 			c.repairAfter(failure)
-		} else if err != nil && name != "" && !c.options.report { // A report lists the faults that did happen.
-			c.notices.add("Warning: the cluster stopped before " + name + " had finished, so some of its lines never ran. " +
-				"To make that a failure, end the script with: run until leader")
+		} else if skipped, is := errors.AsType[*realtime.Skipped](err); is {
+			at := skipped.Line.Where()
+			c.reportUntested(fmt.Sprintf("%s:%d:%d: %v. Move it earlier, or make the program run for longer.", name,
+				at.Line, at.Col, skipped))
 		}
 	}()
 	return ended
+}
+
+// reportUntested says that the program has not met the script's faults, which fails the script unless --strict=false.
+func (c *liveCluster) reportUntested(text string) {
+	if c.options.strict {
+		c.scriptFailed.Store(true)
+	} else {
+		text = "Warning: " + text
+	}
+	c.notices.add(text)
 }
 
 // repairAfter stands in for the lines that would have ended the script's faults. Without it, a program that waits for
@@ -48,9 +59,9 @@ func (c *liveCluster) repairAfter(failure *realtime.Failure) {
 	c.notices.add(text)
 }
 
-// warnOfMissedFaults is for after the cluster has stopped. A script without a program may be only a demonstration,
+// checkMissedFaults is for after the cluster has stopped. A script without a program may be only a demonstration,
 // and one that has failed had its faults cut short.
-func (c *liveCluster) warnOfMissedFaults() {
+func (c *liveCluster) checkMissedFaults() {
 	o := c.options
 	seen := c.instance.Cluster.Exposure()
 	isMissed := seen.HadFault && !seen.Exposed
@@ -59,10 +70,10 @@ func (c *liveCluster) warnOfMissedFaults() {
 	}
 
 	if seen.Connected {
-		c.notices.add("Warning: every fault was over before the program connected. In " + o.scriptFile +
+		c.reportUntested("Every fault was over before the program connected. In " + o.scriptFile +
 			", time the faults with run instead of at, and begin with: " + waitForProgram)
 	} else if len(o.program) > 0 {
-		c.notices.add("Warning: the program never connected, so it met none of the faults. Check that it uses " +
+		c.reportUntested("The program never connected, so it met none of the faults. Check that it uses " +
 			"ETCDCTL_ENDPOINTS. If it is go test, pass -count=1 so that it cannot report a cached result.")
 	}
 }

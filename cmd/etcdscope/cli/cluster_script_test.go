@@ -70,13 +70,16 @@ func runScriptWith(t *testing.T, script string, steps ...string) (code int, outp
 	return code, stdout + stderr
 }
 
-func TestAConditionThatNeverRanFails(t *testing.T) {
+func TestALineThatNeverRanFailsUnlessItIsARepair(t *testing.T) {
 	for line, want := range map[string]int{
 		"expect n1.up":                           bad,
 		"run until leader":                       bad,
 		"expect error 'to heal' from heal":       bad,
 		"at 2h crash n1\nheal\nexpect n1.up":     bad,
-		"at 2h crash n1\ncrash n2\nput image v2": ok,
+		"crash n2":                               bad,
+		"heal\nat 2h crash n1":                   bad,
+		"expire-tokens":                          bad,
+		"restart n2\nat 2h heal\nrun 1s\nrepair": ok,
 	} {
 		code, output := runScriptWith(t, "run 1h\n"+line)
 		lastLine := fmt.Sprintf("file:%d:1: ", 2+strings.Count(line, "\n"))
@@ -95,7 +98,7 @@ func TestAFailedScriptIsRepaired(t *testing.T) {
 	}
 }
 
-func TestClusterWarnsOfFaultsThatTheProgramMissed(t *testing.T) {
+func TestFaultsThatTheProgramMissedFail(t *testing.T) {
 	const tooLate, never = "over before the program connected", "never connected"
 	// A fault's end is followed by a write, so that the program can wait for it.
 	const fault, awaitEnd = "pause n3\nresume n3\nput /end yes\n", "run until value /end == yes within 5m"
@@ -119,9 +122,17 @@ func TestClusterWarnsOfFaultsThatTheProgramMissed(t *testing.T) {
 		"another fault follows": {fault, []string{awaitEnd, "put", "pause n2"}, ""},
 	} {
 		code, output := runScriptWith(t, c.script, c.steps...)
-		if code != ok || !strings.Contains(output, c.want) || strings.Contains(output, "Warning") != (c.want != "") {
-			t.Errorf("%s: exit code %d, want 0 and %q:\n%s", name, code, c.want, output)
+		if (code == ok) != (c.want == "") || !strings.Contains(output, c.want) {
+			t.Errorf("%s: exit code %d, want %q:\n%s", name, code, c.want, output)
 		}
+	}
+}
+
+func TestWithoutStrictAFaultThatNeverRanIsAWarning(t *testing.T) {
+	args := []string{"--strict=false", "--script", fileWith(t, "run 1h\ncrash n1")}
+	code, _, stderr := runClusterWith(t, "", append(args, programThat("put")...)...)
+	if code != ok || !strings.Contains(stderr, "Warning: ") || !strings.Contains(stderr, "file:2:1: crash n1") {
+		t.Errorf("exit code %d:\n%s", code, stderr)
 	}
 }
 

@@ -76,7 +76,7 @@ func TestClusterReturnsItsProgramsExitCode(t *testing.T) {
 		"success":             {"", `echo "at $ETCDCTL_ENDPOINTS" >&2`, 0, "at http://127.0.0.1:"},
 		"failure":             {"", "exit 7", 7, ""},
 		"a signal":            {"", "kill -KILL $$", 137, ""},
-		"a fault is too late": {"at 1h crash n1", "true", 0, "never ran"},
+		"a fault is too late": {"at 1h crash n1", "true", 1, "never ran"},
 		"a condition waits":   {"run until n1.term == 99 within 1h", "true", 1, "file:1:1: "},
 		"both fail":           {"run until n1.term == 99 within 1h", "exit 7", 7, "file:1:1: "},
 	} {

@@ -24,9 +24,9 @@ var helps = map[string]helptext.Command{
 	"cluster": {
 		Operands: "[SETTING=VALUE...] [-- COMMAND]",
 		About: "Runs a simulated cluster in real time, with a port for each member. With a COMMAND, it runs that " +
-			"against the cluster and returns its exit code, or 1 if a line of the script fails or an expect " +
-			"is never reached. With --chaos, it injects faults by itself, and reports what they did to the " +
-			"program and what looks wrong.",
+			"against the cluster and returns its exit code, or 1 if a line of the script fails or a fault never " +
+			"runs. With --chaos, it injects faults by itself, and reports what they did to the program. A report " +
+			"with a suspicion, or in which nothing was tested, also exits with 1.",
 		Note: "A script starts at once, so its faults can be over before go test has even compiled. Time them with " +
 			"run instead of at, and wait for the program's first request by beginning with:\n" + waitForProgram,
 		Examples: []string{"etcdscope cluster --open members=5",
@@ -99,7 +99,8 @@ var helps = map[string]helptext.Command{
 	"config": {
 		Operands: "FILE",
 		About: "Turns etcd's manifest, Compose file, config file, systemd unit or command line, or the configuration of " +
-			"kubeadm, k3s or Talos, into the config line of a script. It lists what it assumed and the flags that it ignored.",
+			"kubeadm, k3s or Talos, into the config line of a script. It lists what it assumed and the flags that it ignored, " +
+			"and leaves out passwords and tokens.",
 		Note:     stdinNote,
 		Examples: []string{"etcdscope config etcd.yaml"},
 	},

@@ -48,6 +48,8 @@ func render(args []string, s Streams) int {
 		err = errors.New("previews begin before the first press, so leave out -press")
 	case *press < 0:
 		err = errors.New("-press cannot be negative")
+	case *out != "" && !*steps:
+		err = checkRenderOutput(*out)
 	}
 	var text string
 	var picture []byte

@@ -28,7 +28,7 @@ const eraseLine = "\r\x1b[K"
 func renderSteps(spec figure.Spec, file string, width int, s Streams) error {
 	job := filmJob{file: file, width: width, progress: io.Discard, warnings: s.Err}
 	if isTerminal(s.Err) {
-		job.progress = s.Err
+		job.progress = unescaped(s.Err)
 	}
 	defer job.report("")
 	return withinMaxBudget(func() error { return job.run(spec) })
@@ -95,13 +95,20 @@ func (j filmJob) writeGIF(film *figure.Film) error {
 
 func (j filmJob) writeStills(film *figure.Film) error {
 	extension := filepath.Ext(j.file)
-	for n := range film.Len() {
+	names := make([]string, film.Len())
+	for n := range names {
+		names[n] = fmt.Sprintf("%s-%02d%s", strings.TrimSuffix(j.file, extension), n, extension)
+		if err := checkRenderOutput(names[n]); err != nil {
+			return err
+		}
+	}
+
+	for n, name := range names {
 		j.report("Drawing picture %d of %d", n+1, film.Len())
 		data, err := j.still(film, n)
 		if err != nil {
 			return err
 		}
-		name := fmt.Sprintf("%s-%02d%s", strings.TrimSuffix(j.file, extension), n, extension)
 		if err := os.WriteFile(name, data, 0o644); err != nil {
 			return err
 		}

@@ -58,15 +58,8 @@ func (fs *faults) onCommand(now sim.Time, revision int64, c script.Command) {
 
 // isFault tells the commands that cause trouble from repairs and requests.
 func isFault(c script.Command) bool {
-	switch c := c.(type) {
-	case script.Restart, script.Resume, script.Heal, script.Mend, script.Deliver, script.Place:
+	if _, isMove := c.(script.Place); isMove || repair.EndsFault(c) {
 		return false
-	case script.Disk:
-		return c.State != script.DiskOK
-	case script.Drift:
-		return c.Percent != 0
-	case script.Latency:
-		return c.Takes != 0
 	}
 	category := script.CategoryOf(c.String())
 	return category == script.Processes || category == script.Network || category == script.Messages

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/live/repair"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -30,6 +31,7 @@ type Job struct {
 	// The rest belongs to the goroutine of Run.
 	executor *executor.Executor
 	current  script.Statement
+	all      []script.Statement
 	rest     []script.Statement
 	collects Output
 	lastAt   sim.Time // the latest time that an "at" line names
@@ -91,7 +93,7 @@ func (c *Cluster) Start(list []script.Statement, output Output) (*Job, error) {
 		return nil, unknown
 	}
 
-	j := &Job{cluster: c, changed: make(chan struct{}, 1), rest: list, collects: output}
+	j := &Job{cluster: c, changed: make(chan struct{}, 1), all: list, rest: list, collects: output}
 	j.executor = executor.New(paced{j})
 	for _, s := range list {
 		if at, is := s.(script.At); is {
@@ -107,7 +109,7 @@ func (c *Cluster) Start(list []script.Statement, output Output) (*Job, error) {
 
 // Wait writes what the script's commands print until it has ended, and returns its failure. If ctx ends first, the
 // rest of the script is abandoned. If the cluster stops first, a condition that was awaited or never reached has
-// failed.
+// failed, and any other command that never ran is reported as *Skipped.
 func (j *Job) Wait(ctx context.Context, out io.Writer) error {
 	for {
 		select {
@@ -153,7 +155,42 @@ func (j *Job) interrupted(out io.Writer) error {
 			return errors.Join(&Failure{unreached}, ErrStopped)
 		}
 	}
+	if skipped := j.firstSkipped(); skipped != nil {
+		return errors.Join(&Skipped{skipped}, ErrStopped)
+	}
 	return ErrStopped
+}
+
+// firstSkipped returns the first line whose command has not run, or nil. It passes over repairs, because a program
+// may well finish while a fault is still in force.
+func (j *Job) firstSkipped() script.Statement {
+	begun := len(j.all) - len(j.rest)
+	for i, s := range j.all {
+		var command script.Command
+		hasRun := i < begun
+		switch s := s.(type) {
+		case script.Do:
+			command = s.Command
+		case script.At:
+			command = s.Command
+			hasRun = hasRun && s.At <= j.cluster.world.Now()
+		default:
+			continue
+		}
+
+		_, repairsAll := command.(repairAll)
+		if !hasRun && !repairsAll && !repair.EndsFault(command) {
+			return s
+		}
+	}
+	return nil
+}
+
+// Skipped is a command that the cluster stopped too early for.
+type Skipped struct{ Line script.Statement }
+
+func (s *Skipped) Error() string {
+	return s.Line.String() + ": this line never ran, because the cluster stopped first"
 }
 
 func (j *Job) abandon() {

@@ -92,3 +92,18 @@ func kubernetes(w *world.World) (commands []script.Command) {
 	}
 	return commands
 }
+
+// EndsFault reports whether a command only undoes a fault.
+func EndsFault(c script.Command) bool {
+	switch c := c.(type) {
+	case script.Restart, script.Resume, script.Heal, script.Mend, script.Deliver:
+		return true
+	case script.Disk:
+		return c.State == script.DiskOK
+	case script.Drift:
+		return c.Percent == 0
+	case script.Latency:
+		return c.Takes == 0
+	}
+	return false
+}

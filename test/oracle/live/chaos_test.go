@@ -16,6 +16,7 @@ import (
 // chaosOutcome is the part of --report-json that the test needs.
 type chaosOutcome struct {
 	Failed     bool
+	ExitCode   int `json:"exit_code"` // the program's
 	Suspicions []struct{ Kind string }
 	output     []byte
 }
@@ -28,6 +29,7 @@ func tenRuns(t *testing.T, program ...string) (outcomes [10]chaosOutcome) {
 			"report.json", "--"}
 		run := exec.Command(etcdscope(), append(args, program...)...)
 		run.Dir = t.TempDir()
+		run.Env = append(os.Environ(), "TMPDIR="+run.Dir) // for the recordings
 		all.Go(func() {
 			output, _ := run.CombinedOutput() // The report has the exit code.
 			var report struct{ Runs []chaosOutcome }
@@ -50,7 +52,7 @@ func (o chaosOutcome) shows(kind string) bool {
 			return true
 		}
 	}
-	return kind == "" && o.Failed
+	return kind == "" && o.ExitCode != 0
 }
 
 func TestChaosFindsEachBugAndSparesItsCorrection(t *testing.T) {
