@@ -139,10 +139,10 @@ sites: ## compare the simulator with etcd in several data centers (ONLY=3.7/late
 		./runbook $(if $(RECORD),-args -record 1)
 
 .PHONY: programs
-programs: ## run kube-apiserver, Patroni and buggy clients on `etcdscope cluster` (ONLY=Patroni selects some)
+programs: ## run kube-apiserver, Patroni, buggy clients and the guide's Go samples (ONLY=Patroni selects some)
 	@test/oracle/runbook/tools.sh programs
 	cd test/oracle && $(GO) test -tags programs -count=1 -parallel 6 -timeout $(TIMEOUT) \
-		-run '$(or $(ONLY),Chaos|Example|Kubernetes|Patroni)' ./live
+		-run '$(or $(ONLY),Chaos|Example|Guide|Kubernetes|Patroni)' ./live
 
 .PHONY: judges-stress
 judges-stress: ## repeat the tests that start real etcd servers, under CPU load (ROUNDS=20 LOOPS=4)

@@ -23,7 +23,8 @@ func diagnoseCluster(args []string, s Streams) int {
 	asJSON := f.Bool("json", false, "print the report as JSON")
 	cause := f.String("script", "", "print a script that shows the `CAUSE` and its fix in the simulator: an id, or top")
 	confirmed := f.String("cause", "", "print the whole fix for the cause with this `ID`, once you have confirmed it")
-	anonymous := f.Bool("anonymous", true, "leave member names and addresses out of the script; --anonymous=false uses them")
+	anonymous := f.Bool("anonymous", true,
+		"leave member names and addresses out of the script; --anonymous=false uses them")
 	files, err := parseAround(f, args)
 	if errors.Is(err, flag.ErrHelp) {
 		return ok

@@ -21,11 +21,11 @@ type chaosOutcome struct {
 	output     []byte
 }
 
-// tenRuns tries the seeds 1 to 10 for 30 s each. They run side by side, because they mostly wait.
-func tenRuns(t *testing.T, program ...string) (outcomes [10]chaosOutcome) {
+// tenRuns tries the seeds 1 to 10 for some time each. They run side by side, because they mostly wait.
+func tenRuns(t *testing.T, length string, program ...string) (outcomes [10]chaosOutcome) {
 	var all sync.WaitGroup
 	for i := range outcomes {
-		args := []string{"cluster", "--port", "0", "--chaos", "--for", "30s", fmt.Sprint("seed=", i+1), "--report-json",
+		args := []string{"cluster", "--port", "0", "--chaos", "--for", length, fmt.Sprint("seed=", i+1), "--report-json",
 			"report.json", "--"}
 		run := exec.Command(etcdscope(), append(args, program...)...)
 		run.Dir = t.TempDir()
@@ -74,7 +74,7 @@ func TestChaosFindsEachBugAndSparesItsCorrection(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var seeds []int
-			for i, o := range tenRuns(t, buggy, name) {
+			for i, o := range tenRuns(t, "30s", buggy, name) {
 				if o.shows(kinds[name]) {
 					seeds = append(seeds, i+1)
 				}
@@ -84,7 +84,7 @@ func TestChaosFindsEachBugAndSparesItsCorrection(t *testing.T) {
 				t.Error("no run has found the bug")
 			}
 
-			for _, o := range tenRuns(t, buggy, "--fixed", name) {
+			for _, o := range tenRuns(t, "30s", buggy, "--fixed", name) {
 				if o.Failed || len(o.Suspicions) > 0 {
 					t.Errorf("the corrected program is flagged:\n%s", o.output)
 				}

@@ -1,11 +1,7 @@
 package live
 
 import (
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
-	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
@@ -32,32 +28,6 @@ func TestARegistrationOutlivesAnOutageAndThenExpires(t *testing.T) {
 		r.note("keys after the outage:", must(c.Get(r.ctx, key)).Count)
 		r.note("then:", events(watch, 1))
 	}, "by itself: true", "keys after the outage: 1", "then: [DELETE")
-}
-
-func TestTheGuidesExampleStaysRegistered(t *testing.T) {
-	chapter := must(os.ReadFile(filepath.Join(must(Root()), "guide", "en", "10-service-discovery.md")))
-	_, example, _ := strings.Cut(string(chapter), "```go\n")
-	example, _, _ = strings.Cut(example, "```")
-	if example == "" || !strings.HasSuffix(string(must(os.ReadFile("registry_example_test.go"))), example) {
-		t.Fatal("registry_example_test.go differs from the guide's example")
-	}
-
-	compare(t, func(r *trial) {
-		const key = "/services/payments/1"
-		c := r.connect(1)
-		go stayRegistered(r.ctx, c, key, "10.0.0.1:8080")
-		r.awaitKeys(c, key, 1)
-		first := must(c.Get(r.ctx, key)).Kvs[0]
-
-		r.crash(2)
-		r.crash(3)
-		time.Sleep(15 * time.Second) // The example's TTL is 10 s.
-		r.restart(2)
-		r.awaitRead(c)
-		changes := c.Watch(r.ctx, key, clientv3.WithRev(first.ModRevision+1))
-		next := (<-changes).Events[0]
-		r.note(next.Type, "with a new lease:", next.Kv.Lease != first.Lease)
-	}, "PUT with a new lease: true")
 }
 
 func TestRegisteringAgainMovesAKeyToTheNewLease(t *testing.T) {
