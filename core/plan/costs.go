@@ -28,7 +28,12 @@ func (c contents) pass(bytes, rate int64) int64 {
 	return bytes/rate + bytes/copyRate + c.revisions*revisionTime
 }
 
-func (p *Plan) defragPause(c contents) int64 { return c.pass(c.bytes, p.DiskRate) }
+// defragPause returns the usual time for which a member pauses. Real ones took 2.0 to 3.1 times as long as a pass over
+// the data in use (docs/performance.md).
+func (p *Plan) defragPause(c contents) int64 { return c.pass(c.bytes, p.DiskRate) * 5 / 2 }
+
+// longestDefragPause is what all advice allows for: four passes, because real times vary between runs.
+func (p *Plan) longestDefragPause(c contents) int64 { return c.pass(c.bytes, p.DiskRate) * 4 }
 
 // memory returns what a member needs while it serves no large list.
 func (p *Plan) memory(c contents, file int64, defragments bool) int64 {

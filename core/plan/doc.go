@@ -19,7 +19,7 @@
 //     different machines, and nothing was measured between them.
 //   - Memory is 48 MB, plus the file, plus twice the heap. The heap holds 240 bytes per key, 16 per revision and 5,000
 //     log entries. A defragmentation adds the new file, and a list four times the size of the largest resource.
-//   - A restart is one pass over the file and the longest WAL, a snapshot one over the file, and a defragmentation one
+//   - A restart is one pass over the file and the longest WAL, a snapshot one over the file, and a defragmentation 2.5
 //     over the data in use. A pass costs disk time, CPU time at 500 MB/s, and 3 µs per revision.
 //   - Each change sends its value plus 105 bytes to each watcher.
 //

@@ -115,15 +115,23 @@ func (p *Plan) chooseMachines(top contents, file int64) {
 	const copies, step = 4, 25 // each write goes to the WAL and the database, and the disk should be half idle
 	p.DiskRate = min(max(t.diskRate, roundedUp(copies*p.rate()*mean/megabyte, step)),
 		Fields[fieldIndex("disk-rate")].Most)
-	for withHeadroom(p.defragPause(top)) > int64(timeout) && p.DiskRate < tiers[len(tiers)-1].diskRate {
-		p.DiskRate += step
-	}
-	p.Defrag = week
-	if withHeadroom(p.defragPause(top)) > int64(timeout) {
-		p.Defrag = 0
-	}
+	p.scheduleDefrag(top, step)
 	needed := p.memory(top, file, true) + listsAtOnce*p.listMemory()
 	p.Memory = min(doubledTo(t.cpus*memoryPerCPU, withHeadroom(needed)), Fields[fieldIndex("memory")].Most)
+}
+
+// scheduleDefrag makes defragmentation weekly if no request would time out during it. It chooses a faster disk if one
+// in the hardware guide's range achieves that.
+func (p *Plan) scheduleDefrag(top contents, diskRateStep int64) {
+	faster := *p
+	for faster.longestDefragPause(top) > int64(timeout) && faster.DiskRate < tiers[len(tiers)-1].diskRate {
+		faster.DiskRate += diskRateStep
+	}
+
+	p.Defrag = 0
+	if faster.longestDefragPause(top) <= int64(timeout) {
+		p.Defrag, p.DiskRate = week, faster.DiskRate
+	}
 }
 
 // binarySize writes a quota or an amount of memory in the unit in which it is usually set, if it is a whole number.
@@ -183,11 +191,10 @@ func (p *Plan) commands(top contents) []Command {
 		list = append(list, Command{msg.Mark("kube-apiserver flags"),
 			"--etcd-compaction-interval=" + config.Duration(p.Compaction) + " --event-ttl=" + config.Duration(p.Events)})
 	}
-	// etcdctl gives up after 5 s by default, and real pauses have been up to four times as long as calculated.
-	const pauseMargin = 4
-	patience := sim.Time(roundedUp(pauseMargin*p.defragPause(top), int64(sim.Minute)))
-	defrag := "etcdctl defrag --command-timeout=" + config.Duration(patience)
-	return append(list, Command{msg.Mark("On each member in turn"), defrag})
+	// By default, etcdctl defragments whichever member is on localhost, and gives up after 5 s.
+	patience := config.Duration(sim.Time(roundedUp(p.longestDefragPause(top), int64(sim.Minute))))
+	defrag := `etcdctl defrag --endpoints="${MEMBER_URL:?}" --command-timeout=` + patience
+	return append(list, Command{msg.Mark("For each member's URL in turn, with the leader last"), defrag})
 }
 
 func (p *Plan) warnings(file int64) (list []msg.Text) {

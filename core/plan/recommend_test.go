@@ -3,18 +3,21 @@ package plan
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 func TestRecommendation(t *testing.T) {
+	const defrag = `etcdctl defrag --endpoints="${MEMBER_URL:?}" --command-timeout=`
 	for text, want := range map[string]string{
 		"nodes=50": "3|2|8 GiB|10 GB SSD|2 GiB|Every 5 min|Weekly|--quota-backend-bytes=2147483648|" +
-			"--etcd-compaction-interval=5m --event-ttl=1h|etcdctl defrag --command-timeout=1m",
+			"--etcd-compaction-interval=5m --event-ttl=1h|" + defrag + "1m",
 		"size=large&compaction=never&memory=1Gi": "5|16|64 GiB|30 GB SSD|8 GiB|Every 5 min|When needed|" +
 			"--quota-backend-bytes=8589934592|--etcd-compaction-interval=5m --event-ttl=1h|" +
-			"etcdctl defrag --command-timeout=2m",
-		"size=etcd&writes=5&retention=3h&network=80ms": "3|4|16 GiB|10 GB SSD|2 GiB|Every 1 h|Weekly|" +
+			defrag + "2m",
+		"size=etcd&writes=5&retention=3h&network=80ms": "3|4|16 GiB|10 GB SSD|2 GiB|Every 1 h|When needed|" +
 			"--quota-backend-bytes=2147483648 --auto-compaction-mode=periodic --auto-compaction-retention=3h " +
-			"--heartbeat-interval=160 --election-timeout=1600|etcdctl defrag --command-timeout=1m",
+			"--heartbeat-interval=160 --election-timeout=1600|" + defrag + "1m",
 	} {
 		r := Recommend(parsed(t, text))
 		var got []string
@@ -26,6 +29,31 @@ func TestRecommendation(t *testing.T) {
 		}
 		if strings.Join(got, "|") != want || len(r.Warnings) > 0 {
 			t.Errorf("%s:\ngot  %s %v\nwant %s", text, strings.Join(got, "|"), r.Warnings, want)
+		}
+	}
+}
+
+// The measurements are those in docs/performance.md.
+func TestDefragmentationIsWeeklyOnlyIfNoRequestWouldTimeOut(t *testing.T) {
+	for text, measured := range map[string]sim.Time{
+		"size=etcd&objects=40000&object-size=2kB&writes=3":  2000 * sim.Millisecond,
+		"size=etcd&objects=20000&object-size=20kB&writes=3": 7800 * sim.Millisecond,
+	} {
+		if isWeekly := Recommend(parsed(t, text)).Plan.Defrag > 0; isWeekly != (measured < timeout) {
+			t.Errorf("%s: a real member paused for %v, and weekly is %t", text, measured, isWeekly)
+		}
+	}
+	if Recommend(Default()).Plan.Defrag > 0 {
+		t.Error("the default plan, whose database is larger than either, is defragmented weekly")
+	}
+}
+
+func TestTheVerdictSaysWhenNoFailureIsSurvived(t *testing.T) {
+	for members, isFragile := range map[string]bool{"1": true, "2": true, "3": false} {
+		verdict := run(t, parsed(t, "nodes=10&events=1m&members="+members)).VerdictText().String()
+		if strings.Contains(verdict, "survives no failure") != isFragile ||
+			strings.Contains(verdict, "comfortably") == isFragile {
+			t.Errorf("with %s: %s", members, verdict)
 		}
 	}
 }

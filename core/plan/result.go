@@ -292,6 +292,24 @@ func (r *Row) VerdictText() msg.Text {
 	return msg.New("This cluster fits comfortably. Nothing is above %d%% of its limit.", r.Used())
 }
 
+// SurvivesAFailure reports whether the cluster keeps its quorum when one member is down.
+func (p *Plan) SurvivesAFailure() bool { return p.Members >= usualMembers }
+
+// VerdictText says whether the cluster fits its workload, and warns if it is too small to survive a failure.
+func (s *Simulation) VerdictText() msg.Text {
+	first := First(s.Rows())
+	if s.Plan.SurvivesAFailure() {
+		return first.VerdictText()
+	}
+
+	capacity := first.VerdictText()
+	if first.Used() < Tight {
+		capacity = msg.New("This cluster has enough capacity.")
+	}
+	return msg.New("%v With fewer than three members, it survives no failure: writes stop whenever a member is down.",
+		capacity)
+}
+
 // Advice compares the plan with what etcd's documentation recommends.
 func (s *Simulation) Advice() []string { return msg.Strings(s.AdviceTexts()) }
 

@@ -96,7 +96,8 @@ func (p *planner) tell(r *wire.Planned) {
 	s := p.simulation
 	rows := s.Rows()
 	first := plan.First(rows)
-	r.Verdict, r.Growth, r.CSV = tr.Of(first.VerdictText()), growth(s), s.CSV()
+	r.Verdict, r.Growth, r.CSV = tr.Of(s.VerdictText()), growth(s), s.CSV()
+	r.IsFragile = !s.Plan.SurvivesAFailure()
 	r.Recommended = p.recommended
 	for _, advice := range s.AdviceTexts() {
 		r.Advice = append(r.Advice, tr.Of(advice))

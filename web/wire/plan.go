@@ -11,6 +11,7 @@ type Planned struct {
 
 	Recommended PlanRecommendation // this and Growth are also in the first part
 	Verdict     string
+	IsFragile   bool // the cluster survives no failure
 	Rows        []PlanRow
 	Growth      PlanChart
 	Advice      []string

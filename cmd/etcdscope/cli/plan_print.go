@@ -18,7 +18,7 @@ func printPlan(out io.Writer, in *plan.Input, s *plan.Simulation) {
 	fmt.Fprintf(w, "\nDATABASE SIZE OVER TIME\n%s\n\n%s", s.GrowthText(), sizeChart(s))
 	rows := s.Rows()
 	fmt.Fprintf(w, "\nDETAILS FOR THE INPUTS BELOW\n%s\n\n  metric\testimate\tlimit\tused\tmethod\n",
-		plan.First(rows).Verdict())
+		s.VerdictText())
 	var notes []string
 	for _, r := range rows {
 		limit, used := "", ""

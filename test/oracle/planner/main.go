@@ -23,7 +23,8 @@ import (
 // allowed is how many percent a size may be off.
 const allowed = 10
 
-// served are the plans that a real member gets. No constant of core/plan was fitted to them: keep it so.
+// served are the plans that a real member gets. Of core/plan's constants, only the factor for defragmentation was
+// fitted to them: keep it so.
 var served = []string{
 	"size=small&nodes=20&pods=5000&changes=2&pod-size=12kB&events=5m",
 	"size=etcd&objects=40000&object-size=2kB&writes=3&defrag=30m",

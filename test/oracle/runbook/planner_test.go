@@ -33,7 +33,8 @@ func TestPlanner(t *testing.T) {
 						o.startAPIServer(strings.Fields(text)...)
 					default:
 						for _, h := range hosts {
-							o.expect(h, text, true, "Finished defragmenting")
+							url := "https://" + h.address() + ":2379"
+							o.expect(cp1, "MEMBER_URL="+url+"\n"+text, true, "Finished defragmenting.*"+url)
 						}
 					}
 				}

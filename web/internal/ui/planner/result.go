@@ -15,7 +15,7 @@ import (
 // verdict says whether the machines in the form can carry the workload.
 func verdict(p *wire.Planned) []h.Node {
 	tight := slices.ContainsFunc(p.Rows, func(r wire.PlanRow) bool { return r.Tight })
-	return h.List(h.El("div", h.If(tight, h.Class("tight")),
+	return h.List(h.El("div", h.If(tight || p.IsFragile, h.Class("tight")),
 		h.El("small", tr.T("With the machines and maintenance in the form")), widget.Result(p.Verdict)))
 }
 
