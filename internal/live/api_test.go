@@ -1,6 +1,7 @@
 package live
 
 import (
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -128,6 +129,8 @@ func TestHTTPEndpoints(t *testing.T) {
 		{"GET", "/metrics", "", 200, "etcd_server_has_leader 1"},
 		{"POST", "/health", "", 405, "Method Not Allowed"},
 		{"GET", "/v2/keys", "", 404, "not found"},
+		{"PUT", "/v2/keys/a", "value=1", 404, "not found"},
+		{"POST", "/debug/pprof", "", 404, "not found"},
 		{"POST", "/v3/kv/put", `{"key":"YQ==","value":"MQ=="}`, 200, `"revision":"2"`},
 		{"POST", "/v3beta/kv/range", `{"key":"YQ=="}`, 200, `"value":"MQ=="`},
 		{"POST", "/v3/kv/put", `{}`, 400, "key is not provided"},
@@ -138,6 +141,14 @@ func TestHTTPEndpoints(t *testing.T) {
 		if code != test.code || !strings.Contains(body, test.want) {
 			t.Errorf("%s %s: %d %s", test.method, test.path, code, body)
 		}
+	}
+
+	upgrade := must(http.NewRequest("GET", c.url(1, 3)+"/v3/watch", nil))
+	upgrade.Header.Set("Upgrade", "WebSocket")
+	refusal := must(http.DefaultClient.Do(upgrade))
+	defer func() { _ = refusal.Body.Close() }()
+	if text := must(io.ReadAll(refusal.Body)); refusal.StatusCode != 501 || !strings.Contains(string(text), "Use POST") {
+		t.Errorf("a WebSocket gets %d %s", refusal.StatusCode, text)
 	}
 
 	health := must(grpc_health_v1.NewHealthClient(c.dial(1, 1)).Check(t.Context(), &grpc_health_v1.HealthCheckRequest{}))

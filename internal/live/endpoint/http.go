@@ -39,9 +39,6 @@ func (p *process) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "etcdscope: requests from web pages are refused", http.StatusForbidden)
 	case strings.HasPrefix(r.URL.Path, "/v3/"):
 		p.serveGateway(w, r)
-	case r.Method != http.MethodGet && r.URL.Path != "/metrics":
-		w.Header().Set("Allow", http.MethodGet)
-		http.Error(w, "Method Not Allowed", http.StatusMethodNotAllowed)
 	default:
 		p.serveProbe(w, r)
 	}
@@ -54,7 +51,7 @@ func (p *process) serveGateway(w http.ResponseWriter, r *http.Request) {
 	gateway, err := p.gateway()
 	switch {
 	case err != nil:
-	case r.Header.Get("Upgrade") == "websocket":
+	case strings.EqualFold(r.Header.Get("Upgrade"), "websocket"):
 		err = status.Error(codes.Unimplemented, "etcdscope: the gateway's WebSocket mode is not simulated. Use POST")
 	default:
 		err = p.server.limits.admitBody(r.ContentLength)
@@ -128,6 +125,11 @@ func (p *process) serveProbe(w http.ResponseWriter, r *http.Request) {
 	}
 
 	ask(nil)
+	if r.Method != http.MethodGet && r.URL.Path != "/metrics" && reply.Status != http.StatusNotFound {
+		w.Header().Set("Allow", http.MethodGet)
+		http.Error(w, "Method Not Allowed", http.StatusMethodNotAllowed)
+		return
+	}
 	if needs := reply.Needs; needs != (etcd.HealthReads{}) {
 		var timedOut etcd.HealthReads
 		timedOut.Serializable = needs.Serializable && !p.canRead(r.Context(), true, limit)
