@@ -25,13 +25,16 @@ const (
 // can name. None of them can change a run, a class or progress that the browser has stored.
 var frameable = []string{"embed.html", framePage, "diagnose", "snapshot", "planner", "lessons", "drills"}
 
+// IsFrameable reports whether other sites may put the page at a path in a frame.
+func IsFrameable(name string) bool { return slices.Contains(frameable, path.Base(name)) }
+
 // setSecurity sets the security headers for a path on a host.
 func setSecurity(h http.Header, host, name string) {
 	policy, ancestors := ContentPolicy, "'self'"
 	if path.Base(name) == framePage {
 		policy = PolicyAt("http://" + host) // In a policy, that stands for HTTPS too.
 	}
-	if slices.Contains(frameable, path.Base(name)) {
+	if IsFrameable(name) {
 		ancestors = "*"
 	}
 	h.Set("Content-Security-Policy", policy+"; frame-ancestors "+ancestors)

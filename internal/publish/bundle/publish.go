@@ -7,9 +7,11 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 
 	"github.com/andybalholm/brotli"
 	"golang.org/x/sync/errgroup"
@@ -40,17 +42,50 @@ func (d *Draft) Publish(dir, home string, quality int) error {
 func (d *Draft) headers(home string) []byte {
 	text := "/*\n  Content-Security-Policy: " + assets.PolicyAt(home) +
 		"\n  X-Content-Type-Options: nosniff\n  Referrer-Policy: no-referrer\n  Access-Control-Allow-Origin: *\n"
-	// These may not be framed by other sites; see package assets. Cloudflare serves NAME.html as /NAME.
-	for _, page := range []string{"/", "/index.html", "/gallery", "/gallery.html", "/guide/*", "/docs/*",
-		"/lessons/:id/*", "/drills/:id/*"} {
-		text += page + "\n  X-Frame-Options: SAMEORIGIN\n"
+	for _, pattern := range d.unframeable() {
+		text += pattern + "\n  X-Frame-Options: SAMEORIGIN\n"
 	}
-	for _, name := range slices.Sorted(maps.Keys(d.bundle.Files)) {
-		if name != frontend.Element && name != frontend.Runner {
-			text += "/" + name + "\n  Cache-Control: " + assets.CacheForever + "\n"
-		}
+	for _, pattern := range d.immutable() {
+		text += pattern + "\n  Cache-Control: " + assets.CacheForever + "\n"
 	}
 	return []byte(text)
+}
+
+// unframeable returns patterns for the pages that other sites may not frame. Cloudflare serves NAME.html as /NAME.
+func (d *Draft) unframeable() []string {
+	patterns := []string{"/", "/index.html", "/gallery", "/gallery.html", "/guide/*", "/docs/*", "/lessons/:id/*",
+		"/drills/:id/*"}
+	for _, name := range d.names() {
+		dir, file, _ := strings.Cut(name, "/")
+		if file == "index.html" && !assets.IsFrameable(dir) && !slices.Contains(patterns, "/"+dir+"/*") {
+			patterns = append(patterns, "/"+dir+"/", "/"+name) // A wildcard would cover its frame.html too.
+		}
+	}
+	return patterns
+}
+
+// immutable returns patterns for the files that have a hash in their names. Cloudflare allows only 100 rules, so the
+// scripts, which all end in the same hash, share one.
+func (d *Draft) immutable() []string {
+	byEnding := map[string][]string{}
+	for name := range d.bundle.Files {
+		if name != frontend.Element && name != frontend.Runner {
+			extension := path.Ext(name)
+			ending := path.Ext(strings.TrimSuffix(name, extension)) + extension
+			byEnding[ending] = append(byEnding[ending], name)
+		}
+	}
+
+	var patterns []string
+	for ending, names := range byEnding {
+		if len(names) > 1 {
+			patterns = append(patterns, "/*"+ending)
+		} else {
+			patterns = append(patterns, "/"+names[0])
+		}
+	}
+	slices.Sort(patterns)
+	return patterns
 }
 
 // write compresses on all CPUs. The browser binary takes as long as everything else, so it goes first.

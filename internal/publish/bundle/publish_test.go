@@ -3,6 +3,7 @@ package bundle
 import (
 	"bytes"
 	"io"
+	"io/fs"
 	"maps"
 	"net/http/httptest"
 	"os"
@@ -31,7 +32,8 @@ func mustPublish(t *testing.T, wasm string) (dir string, read func(name string) 
 		t.Fatal(err)
 	}
 	d := &Draft{bundle: b, files: maps.Clone(b.Files)}
-	for _, name := range []string{"guide/vi/a.html", "guide/a.png", "en.previews.json", "snapshot/index.html"} {
+	for _, name := range []string{"guide/vi/a.html", "guide/a.png", "en.previews.json", "snapshot/index.html",
+		"editor/index.html", "play/index.html", "play/frame.html", "exercises/index.html", "exercises/frame.html"} {
 		d.files[name] = []byte("content")
 	}
 	for _, name := range []string{"index.html", "embed.html", "lessons/S1.txt"} {
@@ -94,8 +96,7 @@ func TestStaticHostsGetThePolicy(t *testing.T) {
 	}
 	headers := read("_headers")
 	for _, want := range []string{"/*\n  Content-Security-Policy: default-src 'self'",
-		"\n  Access-Control-Allow-Origin: *\n/\n  X-Frame-Options: SAMEORIGIN",
-		bootName.FindString(read("index.html")) + "\n  Cache-Control: public, max-age=31536000, immutable"} {
+		"\n  Access-Control-Allow-Origin: *\n/\n  X-Frame-Options: SAMEORIGIN"} {
 		if !strings.Contains(headers, want) {
 			t.Errorf("%q is missing from:\n%s", want, headers)
 		}
@@ -103,6 +104,50 @@ func TestStaticHostsGetThePolicy(t *testing.T) {
 	if strings.Contains(headers, "/embed\n") || strings.Contains(headers, "/embed.html") ||
 		strings.Contains(headers, "offline") {
 		t.Errorf("embed.html must stay frameable, and the service worker must not be cached:\n%s", headers)
+	}
+}
+
+// rulesFor returns the lines of a _headers file that apply to a path.
+func rulesFor(headers, path string) (lines string) {
+	wildcards := strings.NewReplacer(`\*`, ".*", ":id", "[^/]+")
+	applies := false
+	for line := range strings.Lines(headers) {
+		if pattern := strings.TrimSpace(line); line[0] == '/' {
+			applies = regexp.MustCompile("^" + wildcards.Replace(regexp.QuoteMeta(pattern)) + "$").MatchString(path)
+		} else if applies {
+			lines += line
+		}
+	}
+	return lines
+}
+
+func TestStaticHostsFrameAndCacheAsOurServerDoes(t *testing.T) {
+	dir, read := mustPublish(t, "wasm")
+	headers := read("_headers")
+	if rules := strings.Count("\n"+headers, "\n/"); rules > maxHeaderRules/2 {
+		t.Errorf("%d rules leave too little room below Cloudflare's limit", rules)
+	}
+
+	files := os.DirFS(dir)
+	names, _ := fs.Glob(files, "*")
+	nested, _ := fs.Glob(files, "*/*.html")
+	for _, name := range append(names, nested...) {
+		if extension := filepath.Ext(name); extension == "" || extension == ".br" || extension == ".gz" {
+			continue
+		}
+		path := "/" + strings.TrimSuffix(name, "index.html")
+		w := httptest.NewRecorder()
+		assets.Files(files, nil).ServeHTTP(w, httptest.NewRequest("GET", path, nil))
+		rules := rulesFor(headers, path)
+
+		isImmutable := w.Header().Get("Cache-Control") == assets.CacheForever
+		if times := strings.Count(rules, assets.CacheForever); times > 1 || (times == 1) != isImmutable {
+			t.Errorf("%s is immutable: %t, but has:\n%s", path, isImmutable, rules)
+		}
+		isFrameable := strings.Contains(w.Header().Get("Content-Security-Policy"), "frame-ancestors *")
+		if assets.IsPage(name) && strings.Contains(rules, "X-Frame-Options") == isFrameable {
+			t.Errorf("%s may be framed: %t, but has:\n%s", path, isFrameable, rules)
+		}
 	}
 }
 
