@@ -2,7 +2,7 @@
 import { element, find } from '../site/elements.js';
 import { language } from '../site/settings.js';
 import { t } from '../tools/language.js';
-import { deleteDraft, listDrafts, saveDraft } from './store.js';
+import { askToPersist, deleteDraft, listDrafts, saveDraft } from './store.js';
 
 /** @typedef {ReturnType<typeof listDrafts>[number]} Draft */
 
@@ -11,6 +11,7 @@ const deleted = new Map();
 
 export function showDrafts() {
   const saved = listDrafts();
+  if (saved.length > 0) askToPersist();
   for (const { id } of saved) deleted.delete(id);
   const drafts = [...saved, ...deleted.values()].sort((a, b) => b.saved - a.saved);
   find('start-drafts').hidden = drafts.length === 0;

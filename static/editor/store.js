@@ -72,6 +72,15 @@ export const readDraft = id => inMemory.get(id) ?? read('sessionStorage', id) ??
  */
 export const savedScript = id => read('localStorage', id)?.script;
 
+let hasAskedToPersist = false;
+
+/** Asks the browser not to evict drafts when its disk is full or, in Safari, after seven days without a visit. */
+export function askToPersist() {
+  if (hasAskedToPersist) return;
+  hasAskedToPersist = true;
+  navigator.storage?.persist?.().catch(() => {}); // A plain-HTTP origin cannot ask, and a refusal changes nothing.
+}
+
 /**
  * Returns the ID that the draft now has, which is a new one if another tab has changed it.
  * @param {string} id
@@ -87,6 +96,8 @@ export function saveDraft(id, seen, { script, title }) {
   inMemory.delete(id);
   write('sessionStorage', id);
   if (!write('localStorage', target, stored)) keepInTab(target, stored);
+  // Firefox prompts the user, which would interrupt their typing. It is asked when the drafts are listed.
+  if (!navigator.userAgent.includes('Firefox/')) askToPersist();
   return target;
 }
 

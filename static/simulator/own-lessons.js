@@ -23,6 +23,17 @@ async function unpack(code) {
 }
 
 /**
+ * Reverses unpack.
+ * @param {string[]} files
+ */
+async function pack(files) {
+  const deflated = new Blob([files.join('\0')]).stream().pipeThrough(new CompressionStream('deflate'));
+  const bytes = new Uint8Array(await new Response(deflated).arrayBuffer());
+  const binary = Array.from(bytes, byte => String.fromCharCode(byte)).join('');
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/**
  * Stored progress is filed under this ID, so the hash cannot change.
  * @param {string} text
  */
@@ -40,7 +51,7 @@ export function createOwnLessons(host, part) {
   /**
    * Starts a lesson, or rejects with what the engine objects to.
    * @param {string[]} files the run and the text
-   * @param {string} [link] stays in the address, so that it can be passed on
+   * @param {string} link stays in the address, so that it can be passed on
    */
   async function take(files, link) {
     const text = JSON.stringify(files);
@@ -54,7 +65,7 @@ export function createOwnLessons(host, part) {
     }
     remember('own', all.join(' '));
     remember(id, text);
-    if (link) host.ownLinks = { ...host.ownLinks, [id]: link };
+    host.ownLinks = { ...host.ownLinks, [id]: link };
 
     const problem = await new Promise(resolve => {
       host.begun = resolve;
@@ -119,7 +130,7 @@ export function createOwnLessons(host, part) {
         return;
       }
       status.textContent = '';
-      await take(files);
+      await take(files, '#own=' + await pack(files));
       close();
     }
     chooser.onchange = () => {

@@ -40,6 +40,28 @@ func TestCompatStorageIsMadePersistent(t *testing.T) {
 	}
 }
 
+func TestCompatDraftsAreMadePersistent(t *testing.T) {
+	t.Parallel()
+	for agent, asksWhileTyping := range map[string]int{"Version/18.0 Safari/605.1.15": 1, "Firefox/140.0": 0} {
+		s := scope{chromium.Open(t, site.URL+"editor/", drive.Setting{Before: fmt.Sprintf(`window.asked = 0;
+			Object.defineProperty(navigator, 'userAgent', { value: %q });
+			StorageManager.prototype.persist = async () => { asked++; return true; };`, agent)}), t}
+		s.ClickText(".course-card", "leader dies")
+		s.See("#steps", "takes over")
+		if asked := drive.Eval[int](s.Page, "asked"); asked != 0 {
+			t.Errorf("%s was asked before there was anything to keep", agent)
+		}
+		s.Type("#title", "Mine\t")
+		s.Wait("the draft", savedDraft+"?.includes('Mine')")
+		if asked := drive.Eval[int](s.Page, "asked"); asked != asksWhileTyping {
+			t.Errorf("%s was asked %d times when a draft was saved", agent, asked)
+		}
+		s.Click(".editor-home")
+		s.See("#start-drafts a", "Mine")
+		s.Wait("one request", "asked === 1")
+	}
+}
+
 func TestCompatPageWorksWithoutASecureContext(t *testing.T) {
 	t.Parallel()
 	const noteCopies = `addEventListener('copy', () => { window.copiedText = document.activeElement.value; });`

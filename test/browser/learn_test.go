@@ -117,6 +117,10 @@ func TestALessonOpensFromItsFiles(t *testing.T) {
 	s.See(".lesson h2", "<b>Mine")
 	s.Reload()
 	s.See(".lesson h2", "<b>Mine")
+
+	s.Wait("an address that can be passed on", "location.hash.startsWith('#own=')")
+	other := open(t, drive.Eval[string](s.Page, "location.hash"), drive.Setting{})
+	other.See(".lesson h2", "<b>Mine")
 }
 
 func TestARecordedLessonOpensFromItsLink(t *testing.T) {
