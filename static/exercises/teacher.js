@@ -53,7 +53,8 @@ export function share({ link, iframe }) {
       'later releases.')),
     codeBox('link', t('Link'), home + 'exercises/' + link),
     element('h3', {}, t('Embed in a course page')),
-    note(t('Paste this into the HTML editor of Canvas, Moodle or a wiki. It fits any frame from 360 × 480.')),
+    note(t('Paste this into the HTML editor of Canvas, a Moodle Page or a wiki that allows frames. ' +
+      'It fits any frame from 360 × 480.')),
     codeBox('snippet', t('Snippet'), iframe),
     note(sandboxNote()));
   dialog.classList.add('export-embed', 'hw-share');

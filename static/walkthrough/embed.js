@@ -90,7 +90,7 @@ const note = text => element('p', { className: 'note' }, text);
 /** @param {Recipe} recipe */
 function placement({ id }) {
   if (id === 'iframe') {
-    return t('For Canvas, Moodle and wikis, which remove scripts. Paste it into the HTML editor. ' +
+    return t('Paste this into the HTML editor of Canvas, a Moodle Page or a wiki that allows frames. ' +
       'It fits any frame from 360 × 480. Speaker notes are left out.') + ' ' + sandboxNote();
   }
   if (id === 'revealjs') return t('This fills a slide, and your clicker takes its steps. Speaker notes are left out.');
