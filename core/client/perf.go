@@ -135,7 +135,7 @@ func (d perfCheck) print(line string) { d.report(Report{Text: line + "\n"}) }
 // beginShrink goes on when the history is dropped, or is not to be.
 func (d perfCheck) beginShrink() {
 	if d.Defrag {
-		d.perf.left = d.c.endpoints
+		d.perf.left = []Endpoint{d.c.Nearby()} // as for a bare defrag
 		if d.Endpoints != nil {
 			d.perf.left = d.Endpoints
 		}

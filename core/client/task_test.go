@@ -157,7 +157,6 @@ func TestPerf(t *testing.T) {
 	loaded(x)
 	x.wants(clean, api.DeleteReply{}, "")
 	x.wants(drop, nil, "")
-	x.wants(api.Defragment{}, nil, "")
 	x.wants(api.Defragment{}, nil, api.ErrConnection)
 	if !x.report.Done || x.report.Err != api.ErrConnection || len(x.asked) > 0 {
 		t.Errorf("it reports %+v and asks %v", x.report, x.asked)
@@ -166,9 +165,7 @@ func TestPerf(t *testing.T) {
 	x = begin()
 	loaded(x)
 	x.wants(clean, nil, api.ErrNoLeader)
-	for range 3 {
-		x.wants(api.Defragment{}, nil, "")
-	}
+	x.wants(api.Defragment{}, nil, "")
 	if !x.report.Done || x.report.Load != client.LoadJudged {
 		t.Errorf("when nothing could be deleted it reports %+v", x.report)
 	}

@@ -219,9 +219,9 @@ func (t turn) join(j *job) bool {
 	return true
 }
 
-// ignoresInterrupt reports whether Ctrl-C leaves a job alone. Without hosts=, scripts use it to end background jobs.
+// ignoresInterrupt reports whether Ctrl-C leaves a job alone. As in a terminal, it spares those in the background.
 func (t turn) ignoresInterrupt(j *job) bool {
-	return t.Home != "" && (j.pid() != 0 || j.exec && t.inBackground(j.id))
+	return j.pid() != 0 || j.exec && t.inBackground(j.id)
 }
 
 // inBackground is ignoresInterrupt for a process.

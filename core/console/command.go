@@ -70,6 +70,9 @@ func (c *Console) Takes(command script.Command) (f script.Flags, ok bool) {
 func (c *Console) Command(in In, g Given) (out Output, err error) {
 	t := turn{c, in, &out}
 	t.remark(g.Notes)
+	if g.Endpoints == nil && worksPerEndpoint(g.Command) {
+		g.Endpoints = []client.Endpoint{t.Client.Nearby()}
+	}
 	switch x := g.Command.(type) {
 	case script.Call:
 		t.call(x, &g)
@@ -116,9 +119,6 @@ func (c *Console) Command(in In, g Given) (out Output, err error) {
 // call lets the client make a call, or begin the task that the command is.
 func (t turn) call(c script.Call, g *Given) {
 	to := g.Endpoints
-	if to == nil && asksOne(c) {
-		to = []client.Endpoint{t.Client.Nearby()}
-	}
 	o := ctl.OptionsOf(c)
 	o.Member = g.Member
 	id := t.begin(c, o)
@@ -147,15 +147,17 @@ func (t turn) call(c script.Call, g *Given) {
 	t.ask(a)
 }
 
-// asksOne reports whether a command asks one member when it names none: etcdctl saves a snapshot from one endpoint and
-// refuses several, and a question about one member goes to 127.0.0.1:2379, so that a script finds one revision in the
-// answer.
-func asksOne(c script.Call) bool {
-	switch c.Call.(type) {
-	case api.Snapshot:
-		return true
-	case api.Status, api.HashKV:
+// worksPerEndpoint reports whether etcdctl goes through a command's endpoints one by one. Given none, it has only
+// 127.0.0.1:2379, so such a command reaches one member. The others get every member, as an application's client does.
+func worksPerEndpoint(c script.Command) bool {
+	switch c := c.(type) {
+	case script.Health:
 		return !c.Cluster
+	case script.Call:
+		switch c.Call.(type) {
+		case api.Snapshot, api.Status, api.HashKV, api.Defragment, api.MoveLeader:
+			return !c.Cluster
+		}
 	}
 	return false
 }
@@ -251,9 +253,9 @@ func (t turn) interrupt() error {
 	}
 	shells := t.interruptShells()
 	kubectl := t.interruptKubectl(0)
-	others := t.Home != "" && t.interruptForeground(slices.Concat(tasks, waiting))
+	others := t.interruptForeground(slices.Concat(tasks, waiting))
 	if len(tasks)+len(waiting) == 0 && !shells && !kubectl && !others {
-		return t.interruptCalls()
+		return msg.Errorf("%v has no lock, election or keep-alive to interrupt", t.host())
 	}
 	for _, id := range waiting {
 		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})
@@ -304,24 +306,4 @@ func (t turn) interruptForeground(except []uint64) (found bool) {
 		}
 	}
 	return found
-}
-
-// interruptCalls ends the commands that are waiting for a single call. It applies only if nothing else is running,
-// because scripts that release a lock with "interrupt" expect their pending writes to finish.
-func (t turn) interruptCalls() error {
-	var calls []uint64
-	for _, p := range t.processes {
-		if t.callsAlone(p.id) && !t.inBackground(p.id) {
-			calls = append(calls, p.id)
-		}
-	}
-	if len(calls) == 0 {
-		return msg.Errorf("%v has no lock, election or keep-alive to interrupt", t.host())
-	}
-
-	for _, id := range calls {
-		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})
-		t.endProcess(id, true)
-	}
-	return nil
 }

@@ -77,7 +77,7 @@ func (t turn) nextExec(id uint64) {
 // execute begins the command of a process, in a turn of its own. It sees env, where the last of a name stands.
 func (t turn) execute(p *process, env []string) {
 	context := probe.Context{Home: t.Home}
-	if t.Home != "" && p.machine != 0 {
+	if p.machine != 0 {
 		context.Machine = p.machine.Number()
 	}
 	s, failure := shell.Exec(t.viaShell(script.ExecOf(p.command), env, context.Machine), env)

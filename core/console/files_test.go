@@ -90,16 +90,38 @@ func TestKilledLock(t *testing.T) {
 	term.prints("etcdctl lock m > key & sleep 1; kill -9 $!"+holders, "137\n1\n")
 }
 
-func TestInterruptSparesBackgroundJobsUnderHosts(t *testing.T) {
-	for hosts, want := range map[config.Hosts]string{"": "0\n", config.HostsEmpty: "1\n"} {
+func TestInterruptSparesBackgroundJobs(t *testing.T) {
+	for _, hosts := range []config.Hosts{"", config.HostsEmpty} {
 		term := terminalOn(t, hosts)
 		for _, c := range []script.Command{script.Shell{Text: "sleep 60 & sleep 60"}, script.Interrupt{}} {
 			if err := term.w.Do(c); err != nil {
 				t.Fatal(err)
 			}
 		}
-		term.prints("jobs -r | wc -l", want)
+		term.prints("jobs -r | wc -l", "1\n")
 	}
+}
+
+func TestInterruptEndsAWatch(t *testing.T) {
+	w := ready(t)
+	for _, line := range []string{"watch color", "interrupt"} {
+		if err := order(w, line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if exit, _ := w.Console().Exit(sim.Client(1)); exit != "130" {
+		t.Errorf("the watch has the exit code %q", exit)
+	}
+}
+
+func TestABackgroundWatchSeesTheNextLine(t *testing.T) {
+	wantOutputs(t, map[string]string{
+		"etcdctl watch color --endpoints n3 &\netcdctl put color red >/dev/null\nsleep 1; kill %1": "PUT\ncolor\nred\n",
+	})
+}
+
+func TestTheCommandOfALockRunsOnItsMachine(t *testing.T) {
+	wantOutputs(t, map[string]string{"ssh n2 etcdctl lock job hostname": "n2\n"})
 }
 
 func TestAliasAppliesToPlainLines(t *testing.T) {

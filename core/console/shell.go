@@ -98,8 +98,6 @@ func (t turn) run(number uint64) {
 		case !st.Ended:
 			t.shells.put(j)
 			return
-		case st.Beside != nil:
-			t.startJob(&j, st.Beside, true)
 		}
 		j.failures = shell.AddFailures(j.failures, st.Failures...)
 		t.advance(&j)

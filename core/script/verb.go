@@ -224,9 +224,8 @@ var verbs = [...]Verb{
 		args:     []kind{aKey, aText}, flags: []string{"--ttl", "--again", "--client"},
 	}, {
 		Name: "interrupt", Category: Following, Usage: "interrupt [--kill] [--client c1]",
-		Help: msg.Mark("Interrupts a client's locks, elections, registrations and keep-alives, like Ctrl-C. " +
-			"If it has none, cancels its pending requests. Under hosts=, it ends everything except background jobs. " +
-			"With --kill, they end without giving up their keys, as in a crash."),
+		Help: msg.Mark("Ends a client's commands, like Ctrl-C, but not its background jobs. With --kill, its locks, " +
+			"elections, registrations and keep-alives end without giving up their keys, as in a crash."),
 		Examples: []string{"interrupt", "interrupt --kill --client c2"}, flags: []string{"--kill", "--client"},
 	}, {
 		Name: "name", Category: Following, Usage: "name CLIENT NAME",

@@ -186,9 +186,6 @@ func (s *Session) Next() Step {
 	switch {
 	case !it.background:
 		ended = c.item(&it, input{}, &out)
-	case s.Context.Home == "" && !it.redirectsFiles(): // a head start would change the hashes of stored runs
-		s.next = outcome{vars: s.Vars, mode: s.Mode, options: s.Options}
-		return Step{Ended: true, Beside: c.child(it)}
 	case s.Left() > 1 && s.prog.items[s.at+1].line == it.line:
 		ended = c.startJob(&it, headStart)
 	default:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -270,6 +271,8 @@ func pretend(b *strings.Builder, w *Wanted) Answer {
 		stdin = " <" + strconv.Quote(*w.Stdin)
 	}
 	switch {
+	case w.Question != nil && w.Question.Topic == probe.StartJob:
+		return Answer{Ended: true, Host: &Host{Answer: &probe.Answer{}}}
 	case w.Host:
 		return Answer{Ended: true, Host: &Host{Running: []bool{true, true, true}, Member: 1}}
 	case w.Wait:

@@ -98,8 +98,6 @@ func TestCheckPerfCleansUp(t *testing.T) {
 	}{
 		{line: full, want: `Compacting with revision 8997\nCompacted with revision 8997\n` +
 			`Defragmenting "http://n1:2379"\nDefragmented "http://n1:2379"\n` +
-			`Defragmenting "http://n2:2379"\nDefragmented "http://n2:2379"\n` +
-			`Defragmenting "http://n3:2379"\nDefragmented "http://n3:2379"\n` +
 			`PASS: Throughput is 15[01] writes/s` + pass + `PASS\n`},
 		{line: full + " --endpoint n2", beside: []string{"interrupt"},
 			want: `Compacting with revision 1[45].\nCompacted with revision 1[45].\n` +

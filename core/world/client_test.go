@@ -26,9 +26,9 @@ func TestClients(t *testing.T) {
 		{"it finds the leader among them", `
 			timeout n1
 			run 3s
-			move-leader n3
+			move-leader n3 --endpoints n1,n2,n3
 			run until c1.exit == 0 within 5s
-			move-leader n1
+			move-leader n1 --endpoints n1,n2,n3
 			run until c1.exit == 0 within 5s
 			expect leader == n1`, []int{103}},
 		{"a learner's role is learner", `

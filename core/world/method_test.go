@@ -32,7 +32,7 @@ var methodLines = []struct{ line, want string }{
 	{"endpoint hashkv", "http://n1:2379, "},
 	{"defrag", "Finished defragmenting"},
 	{"snapshot save file", "Snapshot saved at file"},
-	{"move-leader n1", "Leadership transferred from"},
+	{"move-leader n1 --endpoints n1,n2,n3", "Leadership transferred from"},
 	{"member add n4 --learner", "added as learner to cluster"},
 	{"member update n4 --peer-urls http://n4:2390", "updated in cluster"},
 	{"member promote n4", "can only promote a learner member which is in sync"},

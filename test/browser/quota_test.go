@@ -25,7 +25,7 @@ func TestMeasureQuota(t *testing.T) {
 				{"get /load/7 -w fields", `"ModRevision" : `},
 				{"snapshot save full.db", "Snapshot saved"},
 				{"compaction 1500 --physical", "compacted revision 1500"},
-				{"defrag --command-timeout 5m", "Finished defragmenting"},
+				{"defrag --cluster --command-timeout 5m", "Finished defragmenting"},
 				{"alarm disarm -w json", `"alarms":[`},
 				{"put color red -w json", `"revision":`},
 			} {

@@ -76,7 +76,7 @@ func (e *Engine) interrupt() {
 	if halfTyped {
 		return
 	}
-	if e.hasHosts() && e.run.World().Clone().Do(script.Interrupt{}) != nil {
+	if e.run.World().Clone().Do(script.Interrupt{}) != nil {
 		return // Nothing is running, which is no mistake in a terminal.
 	}
 	e.do(script.Interrupt{})
@@ -262,9 +262,6 @@ func (e *Engine) give(c script.Command) error {
 		e.confirmOnCall()
 	}
 	e.expect(c, id)
-	if caution := e.learns.Taken.Caution(c); caution != "" && e.run.World().Config().Hosts == "" {
-		e.printf(wire.LineCaution, "%s", caution)
-	}
 	return nil
 }
 

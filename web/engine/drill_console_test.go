@@ -46,27 +46,6 @@ func TestDeletingManyEvents(t *testing.T) {
 	}
 }
 
-func TestAPlainDefragIsCautionedOnCall(t *testing.T) {
-	l := onCallIn(t, "O2", 1)
-	for _, c := range []struct {
-		command   string
-		cautioned bool
-	}{
-		{"etcdctl defrag", true},
-		{"etcdctl defrag --cluster", false},
-		{"etcdctl defrag --endpoints=n2:2379", false},
-		{"etcdctl defrag --endpoints=n1:2379,n2:2379", false},
-		{"export ETCDCTL_ENDPOINTS=n1:2379", false},
-		{"etcdctl defrag", false},
-		{"unset ETCDCTL_ENDPOINTS", false},
-		{"etcdctl defrag", true},
-	} {
-		if shown, _ := l.reads(c.command, 2); strings.Contains(shown, "On a real cluster") != c.cautioned {
-			t.Errorf("after %s, the console shows %q", c.command, shown)
-		}
-	}
-}
-
 func TestAFailedReadIsNotCalledALoss(t *testing.T) {
 	l := onCallIn(t, "O1", 1)
 	l.types("crash n1")

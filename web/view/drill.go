@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -19,18 +18,6 @@ func (t *Taken) OnCall() bool { return t != nil && t.File().Drill != nil && t.St
 
 // Solved reports whether the cluster of a drill was repaired and its cause named.
 func (t *Taken) Solved() bool { return t.Done() && t.Chosen() == t.File().Drill.Cause }
-
-// Caution keeps a drill from teaching a repair that works only with the simulator's default endpoints. For any other
-// command, it returns "".
-func (t *Taken) Caution(c script.Command) string {
-	call, _ := c.(script.Call)
-	_, defrag := call.Call.(api.Defragment)
-	if !defrag || call.Cluster || call.Endpoint != "" || call.Endpoints != "" || !t.OnCall() {
-		return ""
-	}
-	return tr.T("Here this covers every member. On a real cluster it covers only the one that etcdctl connects to, so " +
-		"repeat it for each, or add --cluster.")
-}
 
 func (t *Taken) drillCard(r *run.Run) *wire.LessonCard {
 	p, d := t.Prose, t.File().Drill

@@ -3,7 +3,6 @@ package intent
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -38,13 +37,9 @@ func addFlags(line, flags string) string {
 
 func missingFlags(command script.Command, member string) string {
 	var given script.Flags
-	flags := " --endpoint " + member
 	switch c := command.(type) {
 	case script.Call:
 		given = c.Flags
-		if _, each := c.Call.(api.Defragment); each && !c.Cluster {
-			flags += " --cluster"
-		}
 	case script.Watch:
 		given = c.Flags
 	case script.Health:
@@ -61,7 +56,7 @@ func missingFlags(command script.Command, member string) string {
 	if given.Endpoint != "" || given.Endpoints != "" {
 		return ""
 	}
-	return flags
+	return " --endpoint " + member
 }
 
 // bestEndpoint returns the leader, or else a member that is running.

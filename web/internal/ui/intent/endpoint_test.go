@@ -16,7 +16,7 @@ func TestAButtonsRequestsNameAMember(t *testing.T) {
 		"put a 1\ncrash n1":            "put a 1 --endpoint n2\ncrash n1",
 		"put -- a -1":                  "put --endpoint n2 -- a -1",
 		"put a 'x -- y'":               "put a 'x -- y' --endpoint n2",
-		"defrag":                       "defrag --endpoint n2 --cluster",
+		"defrag":                       "defrag --endpoint n2",
 		"defrag --cluster":             "defrag --cluster --endpoint n2",
 		"apiserver add":                "apiserver add --endpoint n2",
 		"etcdctl get a; etcdctl get b": "etcdctl --endpoint n2 get a; etcdctl --endpoint n2 get b",
