@@ -100,7 +100,7 @@ func TestAContainerBelongsToOneMember(t *testing.T) {
 	const ids = "etcdctl member list -w json | jq '.members | sort_by(.name)[].ID'"
 	w := ready(t)
 	want := paste(t, w, ids).stdout
-	for _, endpoints := range []string{"", "--endpoints=https://127.0.0.1:2379"} {
+	for _, endpoints := range []string{"", "--endpoints=http://127.0.0.1:2379"} {
 		got := paste(t, w, "for pod in $(kubectl get pods -n kube-system -l component=etcd -o name); do "+
 			"kubectl exec -n kube-system $pod -- etcdctl "+endpoints+" endpoint status -w json; done | "+
 			"jq '.[].Status.header.member_id'")

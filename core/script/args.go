@@ -57,7 +57,7 @@ type Reading struct {
 	Remarks []msg.Text // Notes for translation
 
 	Asked []string        // what the program has printed before each password that it has read or wants
-	TLS   handshake.Flags // of etcdctl. They are not part of Command, so only a shell can apply them.
+	TLS   handshake.Flags // of etcdctl, even if the line is refused
 }
 
 // Args reads a line that has nothing on standard input and nothing of its own in the environment: argv[0] is etcdctl or

@@ -1,11 +1,11 @@
 package script
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/handshake"
-	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -57,7 +57,10 @@ func (v *invocation) config() Flags {
 	f.Connection = v.connection(user, password)
 	v.tls = handshake.Flags{Cert: v.Text("cert"), Key: v.Text("key"), CA: v.Text("cacert"),
 		SkipVerify: v.Bool("insecure-skip-tls-verify"), Forced: !v.Bool("insecure-transport")}
-	v.ignored()
+	f.TLS = v.tls
+	if slices.Contains(v.Given(), "debug") {
+		v.addNote("--debug prints no client logs here")
+	}
 	if v.refusal == nil {
 		v.connected = f
 	}
@@ -116,22 +119,6 @@ func contains(list []string, text string) bool {
 		}
 	}
 	return false
-}
-
-// ignored notes the flags that have no effect here.
-func (v *invocation) ignored() {
-	secure := strings.Contains(strings.Join(v.List("endpoints"), ","), "https://")
-	for _, name := range v.Given() {
-		switch name {
-		case "cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify":
-			secure = true
-		case "debug":
-			v.addNote("--debug prints no client logs here")
-		}
-	}
-	if secure && v.line.Home == "" {
-		v.notes = append(v.notes, unsupported.Credentials())
-	}
 }
 
 // endpoints reads which members are to be asked: --endpoints, or our own --endpoint.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -34,6 +35,7 @@ type Flags struct {
 	Endpoints        Endpoints // as they are written, if they are several or not just a name
 	Timeout          sim.Time  // --command-timeout; 0: none is given, less: the command gives up at once
 	Connection       Connection
+	TLS              handshake.Flags
 }
 
 // Call is a command of etcdctl that makes one call: put, get, lease grant, member list … What the language cannot say
@@ -190,7 +192,12 @@ func (f Flags) String() string {
 	case f.Timeout < 0:
 		s += " --command-timeout 0s"
 	}
-	return s + f.Connection.flags()
+	return s + f.tlsFlags() + f.Connection.flags()
+}
+
+func (f Flags) tlsFlags() string {
+	s := flagText("cacert", f.TLS.CA) + flagText("cert", f.TLS.Cert) + flagText("key", f.TLS.Key)
+	return s + flagIf("insecure-skip-tls-verify", f.TLS.SkipVerify) + flagIf("insecure-transport=false", f.TLS.Forced)
 }
 
 // line puts a line together. An argument that begins with a dash would be a flag: it and all behind it stand at the

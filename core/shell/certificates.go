@@ -19,7 +19,7 @@ func isCertificateTool(name string) bool {
 
 // certificateTool runs a program of core/internal/certtool, and writes the files that it returns.
 func (c *carrier) certificateTool(name string, args []string, s streams) (ended bool) {
-	if !c.hasMachines() {
+	if !c.hasMachines() && name != "issue-cert" { // Clients need their files in any run.
 		c.refuse(&unsupported.Error{What: name + " in a run without the hosts setting",
 			Instead: "Certificates are checked only in a run that starts with config hosts=empty or config hosts=kubeadm."})
 		return true

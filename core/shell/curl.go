@@ -77,9 +77,6 @@ func (c *carrier) curl(m meant, s streams) bool {
 			c.refuse(refusal)
 			return true
 		}
-		if !c.hasMachines() && (o.caPath || o.tls.Cert+o.tls.CA != "" || strings.HasPrefix(url, "https://")) {
-			c.addNote(unsupported.Credentials())
-		}
 		output := "-"
 		if i < len(o.outputs) {
 			output = o.outputs[i]

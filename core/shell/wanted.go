@@ -26,7 +26,7 @@ func (w *Wanted) Command(client script.Name) (script.Reading, error) {
 	return l.Read(), nil
 }
 
-// Caller returns the program whose certificates are to be checked under hosts=, or nil for the simulator's shorthand.
+// Caller returns the program whose certificates are to be checked, or nil for the simulator's shorthand.
 func (w *Wanted) Caller(r script.Reading) *probe.Caller {
 	if (w.shorthand || w.Argv == nil) && r.TLS == (handshake.Flags{}) {
 		return nil

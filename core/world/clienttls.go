@@ -49,12 +49,22 @@ func (w *cluster) addCaller(c caller) {
 	w.callers = append(w.callers, c)
 }
 
-// loadEtcdctl reads the files of the etcdctl that a shell is starting. It returns nil for any other command.
-func (w *cluster) loadEtcdctl(h sim.Host, c script.Command) (*dialer, error) {
-	if w.table == nil || w.starting == nil || !isEtcdctl(c) {
+// etcdctlCaller returns the etcdctl that is starting, or nil for one of the simulator's own commands.
+func (w *World) etcdctlCaller(h sim.Host, f script.Flags) *probe.Caller {
+	if w.starting != nil || f.TLS == (handshake.Flags{}) {
+		return w.starting
+	}
+	dir, _ := w.console.Vars(h).Get("PWD") // A script's plain line does not go through the shell.
+	return &probe.Caller{TLS: f.TLS, Dir: cmp.Or(dir, w.home())}
+}
+
+// loadEtcdctl reads the files of the etcdctl that is starting on a machine. It returns nil for any other command.
+func (w *World) loadEtcdctl(h sim.Host, c script.Command, f script.Flags) (*dialer, error) {
+	caller := w.etcdctlCaller(h, f)
+	if w.table == nil || caller == nil || !isEtcdctl(c) {
 		return nil, nil
 	}
-	d := w.dialerOf(w.starting, w.placeOf(h, w.remote).host)
+	d := w.dialerOf(caller, w.placeOf(h, w.remote).host)
 	return &d, d.config.Load(w.reader(d.files))
 }
 
@@ -151,7 +161,7 @@ func (w *cluster) acceptCurl(client, machine sim.Host, q *probe.Question, a *pro
 // explainTLS says why a command's handshake is going to fail, or that it makes none. Real clients only say so when they
 // time out, and watch or snapshot save never do.
 func (w *cluster) explainTLS(h sim.Host, d *dialer, g *console.Given) []msg.Text {
-	if !isEtcdctl(g.Command) || d != nil && w.starting.HealthCheck {
+	if !isEtcdctl(g.Command) || w.starting != nil && w.starting.HealthCheck {
 		return nil
 	}
 	machine := w.placeOf(h, w.remote).host

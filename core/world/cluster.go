@@ -19,8 +19,7 @@ type cluster struct {
 	fsync  *sim.Quantiles
 	twins  *etcd.Twins // nil in a keyframe, which does not go on
 
-	sites   *etcd.Sites // the machines' names and URLs
-	adopted adopted     // addresses of other clusters that members answer to
+	sites *etcd.Sites // the machines' names and URLs
 
 	logs           logs
 	kubeletsCached cachedData

@@ -23,7 +23,7 @@ func (v clusterView) Aliases() script.Aliases { return v.w.Aliases() }
 func (v clusterView) HostNames() []string {
 	names := make([]string, len(v.w.members))
 	for i := range names {
-		if addresses := v.w.resolver(0).addresses(sim.Member(i + 1)); len(addresses) > 0 {
+		if addresses := v.w.addresses(sim.Member(i + 1)); len(addresses) > 0 {
 			names[i] = addresses[0].host
 		}
 	}

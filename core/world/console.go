@@ -24,17 +24,25 @@ func (w *World) commandClient(c script.Command) error {
 	if err != nil {
 		return err
 	}
-	etcdctl, err := w.loadEtcdctl(h, c)
+	etcdctl, err := w.loadEtcdctl(h, c, f)
 	if err != nil {
 		w.given(c)
 		w.printUtility(h, c, f, failedLoad(err))
 		return nil
 	}
 	to, _ := w.endpoints(h, f) // asks has checked them
-	g := console.Given{Command: c, Endpoints: to.endpoints, Notes: to.notes}
+	g := console.Given{Command: c, Endpoints: to.endpoints}
 	if w.table != nil {
 		g.Endpoints, g.Notes = w.dialed(h, c, f)
 		g.Notes = append(g.Notes, w.explainTLS(h, etcdctl, &g)...)
+	} else {
+		var failure *console.Result
+		g.Notes, failure = w.vetCommand(h, c, f, to)
+		if failure != nil { // It is printed and not returned, so that a shell's || and a stored run go on.
+			w.given(c)
+			w.printUtility(h, c, f, *failure)
+			return nil
+		}
 	}
 	if call, ok := c.(script.Call); ok {
 		if save, saves := call.Call.(api.Snapshot); saves && !w.files.HasRoomFor(w.absolute(save.File)) {
@@ -56,7 +64,6 @@ func (w *World) commandClient(c script.Command) error {
 	if etcdctl != nil {
 		w.addCaller(caller{host: h, task: w.console.Commands(), dialer: *etcdctl})
 	}
-	w.adopted = to.adopted
 	w.given(c)
 	w.carryOutConsole(h, &out)
 	return nil

@@ -87,7 +87,7 @@ var notHashed = map[string]string{
 	"callers":    "follow from the commands and the files",
 
 	"kubeletsCached": "only notes depend on it", "machines[].pods[].cached": "only notes depend on it",
-	"sites": "follow from cfg and the commands", "adopted": "follow from the commands",
+	"sites":            "follow from cfg and the commands",
 	"machines[].flags": "follow from the commands", "logs": "looked at only",
 	"machines[].offset": "only the log reads it", "machines[].driftSince": "only the log reads it",
 	"net.idle": "follows from what happened", "net.backoff": "follows from cfg", "net.readTimeout": "follows from cfg",

@@ -33,7 +33,7 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 			a.Notes = w.notesOnChange(at.host, before, q)
 		}
 	case probe.Connect:
-		w.connect(client, at, q.Address, a)
+		w.connect(client, at, q, a)
 		if w.table != nil && !a.Refused && !a.Hangs {
 			w.acceptCurl(client, at.host, q, a)
 		}
@@ -82,35 +82,34 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 	return a
 }
 
-// adoptHTTP is dialHTTP for a run without hosts=, where the port says what is served.
-func (w *cluster) adoptHTTP(from sim.Host, address string, a *probe.Answer) sim.Host {
-	parsed := parseAddress(address)
-	switch parsed.port {
+// resolveHTTP is dialHTTP for a run without hosts=, where the port says what is served.
+func (r resolver) resolveHTTP(a address) (sim.Host, hosts.Service) {
+	if h := r.resolve(a); h != 0 {
+		return h, hosts.Clients
+	}
+	switch a.port {
 	case metricsPort:
-		a.Serves = hosts.Metrics
+		return r.owner(a.host), hosts.Metrics
 	case peerPort:
-		a.Serves = hosts.Peers
-	default:
-		a.Serves = hosts.Clients
+		return r.owner(a.host), hosts.Peers
 	}
-	if a.Serves != hosts.Clients {
-		address = parsed.host + ":" + clientPort
-	}
-	r := w.resolver(from)
-	h := r.resolve([]string{address})[0]
-	w.adopted, a.Notes = r.adopted, r.notes
-	return h
+	return 0, hosts.Clients
 }
 
-func (w *cluster) connect(from sim.Host, at place, address string, a *probe.Answer) {
+func (w *cluster) connect(from sim.Host, at place, q *probe.Question, a *probe.Answer) {
 	if at.remote {
 		from = at.host
 	}
-	dial := w.adoptHTTP
+	address := q.Address
+	var h sim.Host
 	if w.table != nil {
-		dial = w.dialHTTP
+		h = w.dialHTTP(at.host, address, a)
+	} else {
+		h = resolver{w: w, local: at.host}.vetCurl(q, a)
 	}
-	h := dial(at.host, address, a)
+	if a.Refusal != nil || a.CurlExit != 0 {
+		return
+	}
 	a.Member = h.Number()
 	if h == 0 {
 		a.Refused = true

@@ -75,7 +75,7 @@ func (w *cluster) machineAt(peerURLs string) sim.Host {
 	for i := range w.members {
 		h := sim.Member(i + 1)
 		same := func(a address) bool { return a.host == host }
-		if host != loopback && slices.ContainsFunc(w.resolver(0).addresses(h), same) {
+		if host != loopback && slices.ContainsFunc(w.addresses(h), same) {
 			return h
 		}
 	}

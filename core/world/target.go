@@ -39,14 +39,14 @@ func (w *cluster) asks(f script.Flags) (from sim.Host, to []client.Endpoint, err
 	return from, r.endpoints, err
 }
 
-// resolved is the endpoints that a command was given, with what looking them up has brought.
+// resolved is the endpoints that a command was given. One at which no member listens has no Host.
 type resolved struct {
 	endpoints []client.Endpoint // nil if it was given none
-	*resolver
+	resolver
 }
 
 func (w *cluster) endpoints(from sim.Host, f script.Flags) (r resolved, err error) {
-	r.resolver = w.resolver(w.client(from).Nearby().Host)
+	r.resolver = resolver{w: w, local: w.client(from).Nearby().Host}
 	if w.table != nil && f.Endpoints != "" {
 		return r, nil // see dialed
 	}
@@ -64,17 +64,15 @@ func (w *cluster) endpoints(from sim.Host, f script.Flags) (r resolved, err erro
 		}
 		return r, nil
 	}
-	texts := strings.Split(string(f.Endpoints), ",")
-	for _, text := range texts {
-		label, _, _ := strings.Cut(parseAddress(text).host, ".")
-		if _, is := script.Name(label).Member(); is {
-			if _, err := w.Host(script.Name(label)); err != nil {
+	for text := range strings.SplitSeq(string(f.Endpoints), ",") {
+		a := parseAddress(text)
+		if _, is := script.Name(a.host).Member(); is {
+			if _, err := w.Host(script.Name(a.host)); err != nil {
 				return r, err
 			}
 		}
-	}
-	for i, h := range r.resolve(texts) {
-		e := client.Endpoint{Host: h, Name: texts[i]}
+		h := r.resolve(a)
+		e := client.Endpoint{Host: h, Name: text}
 		if e.Name == h.String() && h != 0 {
 			e.Name = ""
 		}

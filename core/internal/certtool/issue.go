@@ -2,6 +2,7 @@ package certtool
 
 import (
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/pki"
@@ -43,12 +44,16 @@ func (p *program) issueCert(args []string) {
 	}
 	caFile = flags.getOr("ca", caFile)
 	keyFile := flags.getOr("key", keyBeside(file))
-	p.requireDistinct(file, keyFile, caFile, keyBeside(caFile))
+	p.requireDistinct(append(slices.Compact([]string{file, keyFile}), caFile, keyBeside(caFile))...)
 
 	template := p.issueTemplate(flags, file, commaList(strings.Join(names, ",")))
 	c := pki.Issue(template, p.findOrCreateCA(caFile))
-	p.write(file, c.PEM())
-	p.write(keyFile, c.Key.PEM())
+	if keyFile == file { // curl takes both in one file.
+		p.write(file, c.PEM()+c.Key.PEM())
+	} else {
+		p.write(file, c.PEM())
+		p.write(keyFile, c.Key.PEM())
+	}
 	p.printf("Wrote %s and %s, signed by %s, for %s\n", file, keyFile, caFile,
 		strings.Join(append(c.DNSNames, c.IPs...), ", "))
 }

@@ -60,15 +60,15 @@ func TestCurl(t *testing.T) {
 
 		{watch + create + "| jq -c .result.events[0].kv.value &\nsleep 0.1; etcdctl put a c >/dev/null", "null\n\"Yw==\""},
 		{watch + create + "&\nsleep 0.1; crash n1", "curl: (18)"},
-		{watch + create + "&\nsleep 0.0001; crash n1", "curl: (52)"},
+		{watch + create + "& sleep 0.0001; crash n1", "curl: (52)"},
 		{"timeout 0.2 " + watch + create + "; echo $?", "true}}\n124\n"},
 		{watch + `-d '{"create_request":{}} {"progress_request":{}}'`, `"watch_id":"-1"`},
 		{watch + create + ">w.txt &\nsleep 0.1; kill %1; etcdctl del a; sleep 0.1; wc -l w.txt", "1 w.txt"},
 		{watch + create + "| jq '.result.events[].type' &\nsleep 0.1; etcdctl del a", `"DELETE"`},
 		{watch + "-d {}", "no valid create_request"},
 
-		{"curl https://n1:2379/health", note},
-		{"etcdctl --endpoints https://n1:2379 get a", note},
+		{"curl https://n1:2379/health" + kubeadmFiles, note},
+		{"etcdctl --endpoints https://n1:2379 get a" + kubeadmFiles, note},
 
 		{"curl n1:2379/v3/kv/txn -d '" + deep + "'", "levels deep is not simulated"},
 		{get + "-w '%{time_total}'", "is not simulated"},
@@ -116,3 +116,6 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+const kubeadmFiles = " --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt" +
+	" --key /etc/kubernetes/pki/etcd/server.key"

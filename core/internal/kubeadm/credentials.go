@@ -120,6 +120,19 @@ func (n Node) credentialFiles() []File {
 	return list
 }
 
+// CredentialFile returns the text of one of the certificates and keys that a new node has.
+func (n Node) CredentialFile(name string) (text string, found bool) {
+	if !IsCredential(name) {
+		return "", false
+	}
+	for _, file := range n.credentialFiles() {
+		if file.Path == name {
+			return file.Content, true
+		}
+	}
+	return "", false
+}
+
 // Credential returns the credential with a name, or with a certificate at an absolute path.
 func (n Node) Credential(name string) (Credential, bool) {
 	for _, c := range n.Credentials() {
