@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"io"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 // checkReport is the JSON of etcdscope check, which docs/runnable.md describes.
 type checkReport struct {
 	OK    bool          `json:"ok"`
+	Exit  int           `json:"exit"`
 	Files []checkedFile `json:"files"`
 }
 
@@ -29,6 +31,8 @@ type checkedFile struct {
 	Blocks  []checkedBlock `json:"blocks"`
 	Omitted []omittedBlock `json:"omitted,omitempty"`
 	Ending  string         `json:"ending,omitempty"`
+
+	Unchecked []obstacle `json:"unchecked,omitempty"`
 }
 
 // omittedBlock is neither run nor compared, although it looks as though it should be.
@@ -74,7 +78,7 @@ func checkTutorials(args []string, s Streams) int {
 	f := flags("check", s)
 	asJSON := f.Bool("json", false, "print the results as JSON")
 	verbose := f.Bool("v", false, "also print each command that ran, with its output")
-	strict := f.Bool("strict", false, "also fail if anything was guessed, skipped or not simulated")
+	strict := f.Bool("strict", false, "exit with 1 if anything was guessed, skipped or not simulated")
 	planOnly := f.Bool("plan", false, "print what would be done with each command, and run nothing")
 	var o checkOptions
 	f.StringVar(&o.config, "config", "",
@@ -97,19 +101,12 @@ func checkTutorials(args []string, s Streams) int {
 		return printPlans(files, o, s)
 	}
 
-	report, code, passed := checkReport{}, ok, 0
+	var report checkReport
 	for _, name := range files {
 		file, exhausted := checkWithinBudget(name, o, s)
 		if file.Error != "" {
 			_, _ = fmt.Fprintf(s.Err, "etcdscope: %s\n", withoutControls(file.Error))
-			code = usage
-		}
-		if file.count(tutorial.Failed)+file.count(tutorial.Differs) > 0 || *strict && file.unchecked() != "" {
-			code = max(code, bad)
-		} else if file.Error == "" {
-			passed++
-		}
-		if !*asJSON && file.Error == "" {
+		} else if !*asJSON {
 			file.print(s.Out, *verbose, *strict)
 		}
 		report.Files = append(report.Files, file)
@@ -118,10 +115,26 @@ func checkTutorials(args []string, s Streams) int {
 		}
 	}
 
-	hasBlocks := func(file checkedFile) bool { return len(file.Blocks) > 0 }
-	if *strict && code == ok && !slices.ContainsFunc(report.Files, hasBlocks) {
-		_, _ = fmt.Fprintln(s.Err, "etcdscope: no block was run, which -strict does not allow")
-		code, passed = bad, 0
+	// A page of prose among others is no gap, but a check that finds nothing to run at all is.
+	if !slices.ContainsFunc(report.Files, func(file checkedFile) bool { return file.hasCode() || file.Error != "" }) {
+		for i := range report.Files {
+			file := &report.Files[i]
+			file.Unchecked = obstacles(tutorial.NothingChecked)
+			if !*asJSON {
+				_, _ = io.WriteString(s.Out, withoutControls(file.describeObstacles()))
+			}
+		}
+	}
+
+	code, passed := ok, 0
+	for _, file := range report.Files {
+		own := file.exitCode(*strict)
+		if own == ok {
+			passed++
+		}
+		if slices.Index(byPrecedence, own) > slices.Index(byPrecedence, code) {
+			code = own
+		}
 	}
 
 	if !*asJSON && len(files) > 1 {
@@ -129,6 +142,7 @@ func checkTutorials(args []string, s Streams) int {
 	}
 	if *asJSON {
 		report.OK = code == ok
+		report.Exit = code
 		encoder := json.NewEncoder(s.Out)
 		encoder.SetIndent("", "  ")
 		if encoder.Encode(report) != nil {
@@ -202,6 +216,9 @@ func (file *checkedFile) check(o checkOptions, s Streams) error {
 		file.Notes = msg.Strings(p.Start.Notes)
 		file.Ending = session.Ending().String()
 	}
+	if file.hasCode() {
+		file.Unchecked = obstacles(session.Obstacles()...)
+	}
 	return nil
 }
 
@@ -264,8 +281,8 @@ func (file *checkedFile) count(status tutorial.Status) (n int) {
 	return n
 }
 
-// unchecked says how much of a file has been guessed or left out. It returns "" if nothing has.
-func (file *checkedFile) unchecked() string {
+// gaps says how much of a file has been guessed or left out. It returns "" if nothing has.
+func (file *checkedFile) gaps() string {
 	guesses, notRun := len(file.Notes), 0
 	for _, omitted := range file.Omitted {
 		if omitted.Guess {

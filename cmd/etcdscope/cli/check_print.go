@@ -35,12 +35,13 @@ func (file *checkedFile) print(w io.Writer, verbose, strict bool) {
 	}
 
 	fmt.Fprintf(&out, "%s: %s\n", file.File, file.summary())
-	switch unchecked := file.unchecked(); {
-	case unchecked != "" && strict:
-		fmt.Fprintf(&out, "%s: %s, which -strict does not allow\n", file.File, unchecked)
-	case unchecked != "":
-		fmt.Fprintf(&out, "%s: %s\n", file.File, unchecked)
+	switch gaps := file.gaps(); {
+	case gaps != "" && strict:
+		fmt.Fprintf(&out, "%s: %s, which -strict does not allow\n", file.File, gaps)
+	case gaps != "":
+		fmt.Fprintf(&out, "%s: %s\n", file.File, gaps)
 	}
+	out.WriteString(file.describeObstacles())
 	_, _ = io.WriteString(w, withoutControls(out.String())) // There is nowhere to report a failure.
 }
 

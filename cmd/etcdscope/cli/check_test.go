@@ -44,8 +44,8 @@ func TestCheckExitCodes(t *testing.T) {
 		want int
 	}{
 		{"```\netcdctl put a b\n```", nil, ok},
-		{"No code.", nil, ok},
-		{"```\netcdctl make-mirror other:2379\n```", nil, ok},
+		{"No code.", nil, notCheckable},
+		{"```\netcdctl make-mirror other:2379\n```", nil, notCheckable},
 		{"```\netcdctl get –prefix a\n```", nil, bad},
 		{"```\n$ etcdctl get a\na\nb\n```", []string{"-setup", "etcdctl put a b"}, ok},
 		{"```\n$ etcdctl get a\na\nb\n```", []string{"-setup", "etcdctl put a c"}, bad},
@@ -97,7 +97,7 @@ func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
 		"```\nsudo apt install etcd\netcdctl put a b\n```":                       "-:2: skipped: sudo apt install etcd",
 		"```\netcdctl make-mirror b:2379\n```":                                   "not simulated",
 		"```\n$ etcdctl get a\na\nb\n```":                                        "guess: The page reads keys",
-		"```\netcdctl --endpoints db:2379 get a\n```":                            "guess: Using n1 for db:2379",
+		"```\netcdctl --endpoints db:2379 get a\n```":                            "guess: db:2379 was taken for",
 		"```\nprepare\netcdctl get a\n```":                                       "skipped: prepare",
 		"```\netcdctl get a\n```\nYou get:\n```\na\n```":                         "This may be output",
 		"```\n$ etcdctl put a b\nOK\n$ etcdctl get a\n```":                       "guess: The page shows no",
@@ -109,7 +109,11 @@ func TestStrictFailsOnWhateverTheReportAdmits(t *testing.T) {
 	} {
 		code, out, _ := terminal(page, "check", "-")
 		strict, _, _ := terminal(page, "check", "-strict", "-")
-		if code != ok || (strict == ok) != (admission == "") || !strings.Contains(out, admission) {
+		want := ok
+		if strings.Contains(out, "could not be checked") {
+			want = notCheckable
+		}
+		if code != want || (strict == ok) != (admission == "") || !strings.Contains(out, admission) {
 			t.Errorf("%q: exit code %d, and %d with -strict. Want %q in:\n%s", page, code, strict, admission, out)
 		}
 	}

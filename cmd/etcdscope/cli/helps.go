@@ -58,8 +58,9 @@ var helps = map[string]helptext.Command{
 		Operands: "FILE.md...",
 		About: "Runs the code blocks of each Markdown or HTML file in a simulated cluster of its own, as Run does on " +
 			"a page with etcd-run.js. It exits with 1 if a command fails, or prints something other than the file " +
-			"shows. Whatever is guessed, skipped or not simulated is reported, but fails only with --strict. " +
-			"Nothing runs on this machine.",
+			"shows. It exits with 3 if a page could not be checked: none of its commands ran, they ran on a stand-in " +
+			"for its own cluster, or an address or a scheme had to be guessed. Anything else that is guessed, skipped " +
+			"or not simulated is reported, but fails only with --strict. Nothing runs on this machine.",
 		Note: stdinNote,
 		Examples: []string{"etcdscope check tutorial.md", "etcdscope check --plan tutorial.md",
 			"etcdscope check --strict --json --config version=3.7 tutorial.md"},

@@ -20,7 +20,7 @@ func (s *Session) hasHosts() bool { return s.world().Config().Hosts != "" }
 
 func (s *Session) isKubeadm() bool { return s.world().Config().Hosts == config.HostsKubeadm }
 
-// logIn puts the shell of a ready cluster on its first member. Anywhere else, etcdctl would use all members by default,
+// logIn puts the shell of a ready cluster on its first member. Anywhere else, a put would use all members by default,
 // whereas a real one uses only 127.0.0.1:2379.
 func (s *Session) logIn() {
 	if !s.hasHosts() && s.world().Console().Vars(reader()).Login() == 0 {

@@ -43,7 +43,7 @@ func (s *Session) suggest(at plan.Blank) Blank {
 		b.certain = s.members() != nil
 	case "ca", "cert", "key file":
 		b.Value = map[string]string{"ca": "ca.crt", "cert": "server.crt", "key file": "server.key"}[kind]
-		if s.isKubeadm() {
+		if s.isKubeadm() || !s.hasHosts() {
 			b.Value, b.certain = plan.KubeadmCertificates+b.Value, true
 		}
 	default:

@@ -213,7 +213,7 @@ func (r *Result) mergesHosts() bool {
 	var machines []string
 	for _, remark := range r.remarks {
 		text := remark.Text
-		if text.Template != pairedHost || strings.Contains(fmt.Sprint(text.Args[1]), ":") {
+		if !isPairedHost(remark) {
 			continue
 		}
 		machine := fmt.Sprint(text.Args[0])

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
@@ -97,6 +98,17 @@ func (s *Step) OnlyLooks() bool {
 		}
 	}
 	return s.Calls != nil
+}
+
+// IsAboutEtcd reports whether a step does more than prepare the shell or the machine.
+func (s *Step) IsAboutEtcd() bool {
+	isOwn := func(words codeblock.Words) bool {
+		return script.IsCommand(words.Program()) && !shell.Knows(words.Program())
+	}
+	isTool := func(words codeblock.Words) bool {
+		return isAny(words, "etcd", "etcdctl", "etcdutl", "kubeadm") || isRequest(words) || controlsUnit(words)
+	}
+	return s.Shown != nil || s.Method == StartProcfile || anyCall(s.Calls, isTool) || anyCall(s.Calls, isOwn)
 }
 
 // StartsUnit reports whether a step has systemd start etcd.

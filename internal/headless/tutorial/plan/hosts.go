@@ -10,8 +10,8 @@ import (
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// The addresses and names of the author's own machines. A ready cluster answers at any address unless the page has
-// given it some. Elsewhere, this run's take the place of the page's.
+// The addresses and names of the author's own machines. A ready cluster is given them, unless the page has listed
+// its members. Elsewhere, this run's take the place of the page's.
 
 var (
 	etcdAddress = lazy.Regexp(`(?:^|[\s/=,"'])((?:[A-Za-z]|\d+[A-Za-z_.-])[\w.-]*):23(?:79|80)\b`)
@@ -96,7 +96,7 @@ func (p *Planner) pair(s *Step, host string, value func(member) string) {
 		return
 	}
 	if i := slices.IndexFunc(members, func(m member) bool { return strings.HasPrefix(host, m.name+".") }); i >= 0 {
-		p.replace(s, host, value(members[i]))
+		p.replaceHost(s, host, value(members[i]))
 		return
 	}
 
@@ -112,11 +112,18 @@ func (p *Planner) pair(s *Step, host string, value func(member) string) {
 		*seen = push(*seen, host)
 	}
 	if i := slices.Index(*seen, host); i < len(members) {
-		p.replace(s, host, value(members[i]))
+		p.replaceHost(s, host, value(members[i]))
 	} else {
+		s.GuessesHost = true
 		s.decline(NotSimulated, msg.New("The page has more hosts than this cluster has members, so there is none for %s",
 			host))
 	}
+}
+
+func (p *Planner) replaceHost(s *Step, written, value string) {
+	before := len(s.Replacements)
+	p.replace(s, written, value)
+	s.GuessesHost = s.GuessesHost || len(s.Replacements) > before
 }
 
 // pairContainers gives each container the member that has its name, or its host name, or else its last digit.

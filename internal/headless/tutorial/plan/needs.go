@@ -25,6 +25,12 @@ func (p *Planner) assumeFiles(s *Step) {
 	if p.isKubeadm() && s.Origin == Published {
 		assumeCertificates(s)
 	}
+	if p.isReady() { // Its setup has issued those whose paths the page's text tells.
+		assumeCertificates(s)
+		s.Needs = slices.DeleteFunc(s.Needs, func(need Need) bool {
+			return need.Kind == Certificate && literalPath().MatchString(need.Path)
+		})
+	}
 	call := s.Syntax.First()
 	words, operands := call.Bare(), call.Operands()
 	last := operands.At(len(operands) - 1)

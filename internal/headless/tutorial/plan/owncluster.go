@@ -181,15 +181,18 @@ func (p *Planner) replaceUnit(s *Step) {
 func (p *Planner) doubtStandIn(s *Step) {
 	first := s.words()
 	reachesCluster := func(words codeblock.Words) bool { return isRequest(words) || controlsUnit(words) }
+	s.OnStandIn = p.progress.standIn && anyCall(s.Calls, reachesCluster)
 	switch {
 	case !s.Unproven.IsZero():
-	case p.progress.standIn && anyCall(s.Calls, reachesCluster):
+	case s.OnStandIn:
 		s.Unproven = msg.New("This ran on a default cluster, because the page's own is not simulated")
 	case p.progress.isolated && isRequest(first) && s.Syntax.Text == s.Command.Text:
+		s.OnStandIn = true
 		s.Unproven = msg.New("A real container would not be reached this way. " +
 			"It has to publish its client port, and etcd has to listen on 0.0.0.0")
 	case s.Command.Syntax == p.plan.page.otherCluster:
 		s.Shown = nil
+		s.OnStandIn = true
 		s.Unproven = msg.New("This shows another cluster than the commands before it, and a page has only one here")
 	}
 }

@@ -103,6 +103,7 @@ func Read(p Page) (*Plan, error) {
 		return nil, err
 	}
 	plan.planSteps()
+	plan.supplyConnections(p)
 	return plan, nil
 }
 

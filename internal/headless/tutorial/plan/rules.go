@@ -159,6 +159,15 @@ func (p *Planner) rewrite(s *Step, text string) {
 func (p *Planner) parsed(s *Step, syntax *codeblock.Syntax) {
 	scope := p.progress.scope // Its definitions count once the step has been decided.
 	s.Syntax, s.Calls = syntax, scope.Follow(syntax)
+	s.environment = ""
+	for _, c := range s.Calls {
+		if c.Is("export") {
+			s.environment += c.Join() + "\n"
+		}
+	}
+	if strings.Contains(syntax.Text, "ETCDCTL_") {
+		s.environment = expanded(syntax, scope) + s.environment
+	}
 }
 
 // replace puts a value of this run in place of the page's.

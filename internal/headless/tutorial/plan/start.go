@@ -20,6 +20,8 @@ type Start struct {
 	Settings string     // the Config, as in a script's config line
 	Setup    []string   // commands
 	Notes    []msg.Text // the guesses that have gone into it
+	// GuessesAddresses is set if the members have an address or a scheme only because the page's clients use it.
+	GuessesAddresses bool
 
 	members      []member
 	hasAddresses bool     // they answer only at their own
@@ -172,7 +174,7 @@ func (d *draft) startWithKubeadm(page *survey) {
 
 const startControlPlane = "controlplane start --register-nodes"
 
-// startReady begins with a running cluster, which answers at any address and ignores certificates.
+// startReady begins with a running cluster. supply.go later adds the addresses that its clients use.
 func (d *draft) startReady(page *survey) {
 	members := page.members()
 	source := msg.New("The cluster has default settings, and the names and addresses that the page shows.")

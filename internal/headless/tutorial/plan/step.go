@@ -40,6 +40,11 @@ type Step struct {
 	// Unproven says why success would prove nothing about the page. The step is still run, so that the reader can go
 	// on and mistakes show.
 	Unproven msg.Text
+
+	OnStandIn   bool // it is meant for a cluster or a container that the run does not have
+	GuessesHost bool // it names a host of the author's, which has to be paired with a member
+
+	environment string // its words with the page's variables expanded, as far as they may set etcdctl's
 }
 
 // Origin says where a command comes from.
