@@ -61,8 +61,7 @@ func (d Defaults) Pin(text string) string {
 	lines := strings.Split(text, "\n")
 	chosen := pairsOfChoices(lines)
 	for i, line := range lines {
-		words := strings.Fields(line)
-		if len(words) == 0 || words[0] != "config" {
+		if !IsConfigLine(line) {
 			continue
 		}
 
@@ -74,6 +73,15 @@ func (d Defaults) Pin(text string) string {
 		lines[i] = strings.Replace(line, "config", Config{Pairs: d.Missing(given)}.String(), 1)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// IsConfigLine reports whether a line begins with config. In a drill, that can follow a cause such as [B].
+func IsConfigLine(line string) bool {
+	words := strings.Fields(line)
+	if len(words) > 1 && strings.HasPrefix(words[0], "[") && strings.HasSuffix(words[0], "]") {
+		words = words[1:]
+	}
+	return len(words) > 0 && words[0] == "config"
 }
 
 // continued returns the first line, joined with those that continue it after a backslash.

@@ -1,5 +1,9 @@
 // Opens lessons that are not the site's: from a link, from their two files, or again after a reload.
+//
+// Links and storage hold three texts: the lesson's run, its text, and the defaults that the run was written for. Older
+// ones lack the third.
 import { Dialog, foot, main, note, Storage } from '../nodes.js';
+import { currentDefaults } from '../site/defaults.js';
 import { button, element } from '../site/elements.js';
 
 const bytesMost = 1 << 15; // of both files: twice what core/lesson reads of one
@@ -50,7 +54,7 @@ export function createOwnLessons(host, part) {
 
   /**
    * Starts a lesson, or rejects with what the engine objects to.
-   * @param {string[]} files the run and the text
+   * @param {string[]} files the run, the text and the defaults
    * @param {string} link stays in the address, so that it can be passed on
    */
   async function take(files, link) {
@@ -79,7 +83,9 @@ export function createOwnLessons(host, part) {
   function read(name) {
     const text = remembered(/own-\d+/.exec(name)?.[0]);
     if (!text) throw new Error('404');
-    return JSON.parse(text)[name.split('/').length - 2];
+    const [run, prose, defaults = ''] = JSON.parse(text);
+    const isRun = name.split('/').length === 2;
+    return isRun ? host.pinLesson(run, defaults) : prose;
   }
 
   /**
@@ -88,7 +94,9 @@ export function createOwnLessons(host, part) {
    */
   async function openLink(_language, link) {
     const files = await unpack(link.slice('#own='.length)).catch(() => []);
-    if (files.length !== 2) throw new Error(t('This lesson link is cut off or too long. Ask for a new one.'));
+    if (![2, 3].includes(files.length)) {
+      throw new Error(t('This lesson link is cut off or too long. Ask for a new one.'));
+    }
     await take(files, link);
   }
 
@@ -109,6 +117,7 @@ export function createOwnLessons(host, part) {
   function recordedDraft(key) {
     /** @type {string[]} */
     const files = JSON.parse(remembered(key) || '[]');
+    files[0] &&= host.pinLesson(files[0], '');
     const boxes = ['lesson.txt', 'lesson-texts.txt'].map((name, i) => element('div', { className: 'linkbox' },
       element('textarea', { readOnly: true, rows: 4, ariaLabel: name }, files[i]),
       button(name, () => host.save(new Blob([files[i]]), name))));
@@ -130,7 +139,8 @@ export function createOwnLessons(host, part) {
         return;
       }
       status.textContent = '';
-      await take(files, '#own=' + await pack(files));
+      const stored = [...files, currentDefaults];
+      await take(stored, '#own=' + await pack(stored));
       close();
     }
     chooser.onchange = () => {

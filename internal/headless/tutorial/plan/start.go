@@ -43,6 +43,7 @@ func (d *draft) note(text msg.Text) { d.Notes = append(d.Notes, text) }
 var (
 	choosesMachines = lazy.Regexp(`(?:^|\s)(?:hosts|members|initial-cluster)=`)
 	needsVersion37  = lazy.Regexp(`(?i)/v?3\.7\b|etcd(?:_ver\w*=|[-:])v?3\.7\b|etcdctl .*--stream`)
+	namesOlderEtcd  = lazy.Regexp(`(?i)/v?3\.[0-6]\b|etcd(?:_ver\w*=|[-:])v?3\.[0-6]\b`)
 	needsKubeadm    = lazy.Regexp(`/etc/kubernetes/|kubeadm |crictl |kube-system|systemctl \w+ kubelet`)
 )
 
@@ -52,8 +53,9 @@ func chooseStart(p Page, page *survey) (Start, error) {
 		d.note(msg.New("%s is not one of our attributes, so it was ignored.", name))
 	}
 	d.set("preset=etcd")
-	if needsVersion37().MatchString("/" + p.Address + "\n" + page.typed) {
-		d.set("version=3.7")
+	if text := "/" + p.Address + "\n" + page.typed; namesOlderEtcd().MatchString(text) &&
+		!needsVersion37().MatchString(text) {
+		d.set("version=3.6")
 	}
 	d.isAuthors = choosesMachines().MatchString(p.Config)
 	if !d.isAuthors {

@@ -1,12 +1,15 @@
 package lessons
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"syscall/js"
 
+	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/draw/action"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
@@ -60,6 +63,9 @@ func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 			env.Ask(wire.Action{Kind: wire.Choose, Text: slider.GetAttribute("name"), N: position})
 		}
 	})
+	env.Host.Set("pinLesson", env.Func(func(args []js.Value) any { // for own-lessons.js
+		return lesson.Pin(args[0].String(), cmp.Or(script.Defaults(args[1].String()), script.FormerDefaults))
+	}))
 	env.OnWindow("pagehide", func(dom.Event) { c.progressIn = "" }) // Another page may continue the lesson.
 	if c.tourDone != "" {
 		env.Ask(wire.Action{Kind: wire.DoneSteps, Text: c.tourDone})

@@ -1,0 +1,70 @@
+package browser
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// This browser has a draft and a lesson of its own that name no preset, from when a failover took 0.2 s by default.
+func openFormerStorage(t *testing.T) scope {
+	t.Helper()
+	dump, err := os.ReadFile("../compat/testdata/7680981b/storage.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return compatOpen(t, string(dump), three, drive.Setting{})
+}
+
+func TestCompatADraftKeepsItsSettings(t *testing.T) {
+	t.Parallel()
+	s := openFormerStorage(t)
+	s.Go(site.URL + "editor/")
+	s.Click("#draft-1x9cysr") // Delete, and then Undo.
+	s.Click("#draft-1x9cysr")
+	s.Go(site.URL + "editor/#draft=1x9cysr&step=1")
+	for range 2 {
+		s.See("#preview .ef-caption", "No leader for 205 ms.")
+		script := drive.Eval[string](s.Page, savedDraft)
+		if strings.Count(script, "config preset=article version=3.6 tcp-backoff=false") != 1 {
+			t.Errorf("the draft is now:\n%s", script)
+		}
+		s.Reload()
+	}
+}
+
+func TestCompatAnOwnLessonKeepsItsSettings(t *testing.T) {
+	t.Parallel()
+	s := openFormerStorage(t)
+	s.wants("take own-2169662244")
+	s.See(".lesson h2", "How fast is a failover?")
+	s.command("etcdctl version")
+	s.untilSaid("3.6.16")
+}
+
+func TestATypedPasswordIsNowhereInTheBrowser(t *testing.T) {
+	t.Parallel()
+	s := led(t, three)
+	for _, line := range []string{"etcdctl user add root", "hunter2", "hunter2"} {
+		s.enter(line)
+		s.Settle()
+	}
+	s.untilSaid("User root created")
+	s.enter("etcdctl auth enable")
+	s.untilSaid("Authentication Enabled")
+	s.Wait("the run in the address", "location.hash.includes('auth+enable')")
+
+	s.Reload()
+	s.awaitCluster()
+	s.enter("etcdctl --user root put image v1")
+	s.Wait("the prompt", "document.querySelector('#command').placeholder.includes('password')")
+	s.enter("hunter2")
+	s.untilSaid("OK")
+
+	const everything = "JSON.stringify([location.href, history.state, {...localStorage}, {...sessionStorage}])"
+	if stored := drive.Eval[string](s.Page, everything); strings.Contains(stored, "hunter2") {
+		t.Errorf("the browser has the password: %s", stored)
+	}
+}
