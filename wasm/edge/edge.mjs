@@ -1,4 +1,5 @@
 // The worker: pages of classes go to their room, the browser binary to binary.mjs, and all else to web/site.
+import { clientOf } from './address.mjs';
 import { isBinary, serveBinary } from './binary.mjs';
 import site from './worker.mjs';
 
@@ -8,7 +9,7 @@ const isPicture = (request, url) => request.method === 'GET' && /^\/r\/[\w-]+\.(
 
 // Applies the rate limit of wrangler.jsonc. Go cannot count, because each request gets a new instance.
 async function limited(request, env, ctx) {
-  const key = request.headers.get('CF-Connecting-IP') ?? '';
+  const key = clientOf(request.headers.get('CF-Connecting-IP') ?? '');
   if (!env.LIMIT || (await env.LIMIT.limit({ key })).success) return site.fetch(request, env, ctx);
   const error = { code: 'too_many', message: 'Too many requests from this address: try again in a minute.' };
   return Response.json({ error }, { status: 429, headers: { 'Retry-After': '60', 'Cache-Control': 'no-store' } });
