@@ -43,7 +43,7 @@ func TestGrepFindsThePasswordOfAStoredSecret(t *testing.T) {
 		{[]string{"apiserver add"}, "kubectl create secret generic db --from-literal='password=" + password + "'",
 			"secret/db created\n"},
 		{nil, get + "grep -aoF '" + password + "'", password + "\n"},
-		{nil, get + "grep hun", "grep: (standard input): binary file matches\n"},
+		{nil, get + "grep hun", "err: grep: (standard input): binary file matches\n"},
 		{nil, "kubectl get secret db -o jsonpath={.data.password} | base64 -d; echo", password + "\n"},
 		{nil, "kubectl label secret db tier=db", "secret/db labeled\n"},
 		{nil, "kubectl get secret -l tier=db -o name", "secret/db\n"},

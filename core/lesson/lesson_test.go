@@ -40,7 +40,7 @@ func (l learner) do(command string) {
 // passes lets time pass in pieces, as the page does, and returns what the learner was asked to do.
 func (l learner) passes(span sim.Time) (said []string) {
 	for end := l.World().Now() + span; l.World().Now() < end; {
-		l.Advance(min(l.World().Now()+2*sim.Millisecond, end), 1<<20)
+		l.Advance(min(l.World().Now()+500*sim.Microsecond, end), 1<<20)
 		for l.Watch(l.Run) {
 		}
 		if g := l.Guided(); g != nil && !slices.Contains(said, g.Task) {
@@ -80,7 +80,7 @@ func TestFirstMinute(t *testing.T) {
 	l.do("crash " + leader)
 	l.passes(10 * sim.Millisecond)
 	l.wants(2, nil, Play)
-	l.wants(3, l.passes(2*sim.Second), Back)
+	l.wants(3, l.passes(3*sim.Second), Back)
 	l.Seek(crashed-sim.Millisecond, 1<<30)
 	l.Watch(l.Run)
 	l.wants(3, nil, Crash)

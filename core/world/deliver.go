@@ -91,7 +91,7 @@ func (w *cluster) relay(p *journal.Packet) {
 	if w.member(p.From).Up() && (!p.Refused() || w.newConnectionFails(p.To, p.From) == nil) {
 		w.net.idle[p.To.Number()] |= p.From.Bit()
 	}
-	w.atMember(p.To, func(m *etcd.Member, out *etcd.Output) { m.Receive(w.now, w.withStandIn(p), nil, out) })
+	w.atMember(p.To, func(m *etcd.Member, out *etcd.Output) { m.Receive(w.now, p.Payload, nil, out) })
 }
 
 // deliverToNobody is what a machine does whose process is down with what other members send.
@@ -155,7 +155,7 @@ func (w *cluster) handle(p *journal.Packet) {
 		} else if req := p.Request(); req != nil && !p.From.IsMember() {
 			w.observer.RequestTaken(w.now, req.ID)
 		}
-		m.Receive(w.now, p.Payload, &w.machine(p.To).links, out)
+		m.Receive(w.now, w.withStandIn(p), &w.machine(p.To).links, out)
 		w.net.report(&w.state, p, true)
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -20,11 +21,12 @@ func (w *World) commandStandIn(c script.Password) error {
 
 // withStandIn returns a packet's payload as its member has to see it.
 func (w *cluster) withStandIn(p *journal.Packet) sim.Payload {
-	if len(w.standIns) == 0 || p.Request() == nil {
+	sent, isRequest := p.Payload.(*etcd.Request)
+	if len(w.standIns) == 0 || !isRequest {
 		return p.Payload
 	}
 
-	request := *p.Request()
+	request := *sent
 	call, _ := request.Call.(api.Auth)
 	i := slices.IndexFunc(w.standIns, func(known script.Password) bool { return known.Text == call.Password })
 	if i < 0 || call.Password == "" {

@@ -59,7 +59,7 @@ func TestATypedPasswordIsNowhereInTheBrowser(t *testing.T) {
 	s.Reload()
 	s.awaitCluster()
 	s.enter("etcdctl --user root put image v1")
-	s.Wait("the prompt", "document.querySelector('#command').placeholder.includes('password')")
+	s.Wait("the prompt", "document.getElementById('input').placeholder.includes('password')")
 	s.enter("hunter2")
 	s.untilSaid("OK")
 

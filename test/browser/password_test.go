@@ -21,7 +21,13 @@ func TestSharingWarnsAboutAPassword(t *testing.T) {
 	s.Type("#input", "fern\r")
 	s.Type("#input", "fern\r")
 	s.Wait("the user", `document.getElementById('lines').textContent.includes('User mina created')`)
+	s.Click(".run-controls [data-a=share]")
+	s.See("#share-link", "")
+	s.Gone("#share-password", "") // The link has only a stand-in.
+	s.ClickText("#dlg-share button", "Done")
 
+	s.Type("#input", "etcdctl user add root:tulip\r")
+	s.Wait("the user", `document.getElementById('lines').textContent.includes('User root created')`)
 	s.Click(".run-controls [data-a=share]")
 	s.See("#share-password", passwordWarning)
 	s.ClickText("#dlg-share button", "Done")

@@ -35,7 +35,7 @@ func answers(e *Engine, actions ...wire.Action) (last wire.Line, file wire.File)
 
 func TestALongOutputCanBeSaved(t *testing.T) {
 	e := New([]view.Panel{{ID: "log"}})
-	answers(e, wire.Action{Kind: wire.Do, Text: "run 2s\nput big --size 100000\nrun 1s"})
+	answers(e, wire.Action{Kind: wire.Do, Text: "config seed=1\nrun 2s\nput big --size 100000\nrun 1s"})
 	get := func(how int64, until int64) wire.Line {
 		line, _ := answers(e, wire.Action{Kind: wire.Do, Text: "get big --print-value-only", N: how},
 			wire.Action{Kind: wire.Seek, N: until})

@@ -242,7 +242,7 @@ func TestTheConsoleKnowsTheRun(t *testing.T) {
 	says("help", "keys and values: put · get")
 	says("help put", "Writes a value to a key.")
 	says("help facts", "n1.commit")
-	says("version", "etcd 3.6")
+	says("version", "etcd 3.7")
 	says("crash n1", "crash n1")
 	says("undo", "Undid: crash n1")
 	p.does(wire.Action{Kind: wire.Do, Text: "put b 2", N: 1})

@@ -37,7 +37,7 @@ func TestDeletingManyEvents(t *testing.T) {
 		t.Errorf("the command is named %d times, and running is %v", n, running)
 	}
 	shown, _ = l.reads("etcdctl alarm list", 2)
-	if !strings.Contains(shown, "NOSPACE \nc1 · "+command) {
+	if !strings.Contains(shown, "NOSPACE\nc1 · "+command) {
 		t.Errorf("after another command's output, the console shows %q", shown)
 	}
 	_, running = l.reads("", 50)

@@ -19,10 +19,10 @@ func TestABlockGetsEachNoteOnce(t *testing.T) {
 	}
 }
 
-func TestTheNoteOnASecretIsACaution(t *testing.T) {
+func TestAStoredObjectGetsANote(t *testing.T) {
 	s := newSession(t)
 	s.enter("apiserver add\nrun 3s\nkubectl create secret generic db --from-literal=password=hunter2")
-	s.wants("etcdctl get /registry/secrets --prefix | grep -c hunter2", "caution The simulator stores Secrets")
+	s.wants("etcdctl get /registry/secrets --prefix | grep -c hunter2", "out 1")
 	s.wants("etcdctl get /registry/namespaces --prefix | wc -l", "info The simulator stores Kubernetes objects")
 }
 

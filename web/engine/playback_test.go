@@ -230,7 +230,7 @@ func TestAdaptive(t *testing.T) {
 	if wall < 3*time.Second || wall > 8*time.Second || !strings.Contains(texts, "slowed to 1/") {
 		t.Errorf("a write took %v of wall time; it said:\n%s", wall, texts)
 	}
-	p.arrives(wire.Action{Kind: wire.Seek, N: int64(2*sim.Second + 25*sim.Millisecond)}) // amid the write
+	p.arrives(wire.Action{Kind: wire.Seek, N: int64(2*sim.Second + 700*sim.Microsecond)}) // amid the write
 	if again, _ := takes(wire.Action{Kind: wire.Play}); again < 2*time.Second || again > wall {
 		t.Errorf("from amid the write its rest took %v, the whole %v", again, wall)
 	}

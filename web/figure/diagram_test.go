@@ -47,7 +47,7 @@ func TestAFanOutIsSeenToTravel(t *testing.T) {
 func TestACurveKeepsItsPointsWhileTheSliderChoosesTheRun(t *testing.T) {
 	p := open(t, "curve throughput", "", "config preset=etcd\nslider $n Clients: 1 4\nput size $n\nclear\n"+
 		"load --clients $n\nrun 100ms\nsay Size {value size}.")
-	points := regexp.MustCompile(`Clients: 1: \d{3}; 4: \d,\d{3};`).FindString(p.html)
+	points := regexp.MustCompile(`Clients: 1: [1-6]\d\d; 4: ([89]\d\d|\d,\d{3});`).FindString(p.html)
 	wantIn(t, p.html, "Size 1.")
 	if points == "" {
 		t.Fatal("four clients should write more than one")

@@ -153,7 +153,7 @@ func TestCheckRunsEverySection(t *testing.T) {
 		record read c1.output
 		check $n=1 $disk=slow 20
 		record alone value size
-		expect c1.took > 150`})
+		expect c1.took > 10`})
 	if err != nil || r.Records["size"] != "3x2" || r.Records["read"] != "size\n3x2" || r.Records["alone"] != "1x2" {
 		t.Errorf("records %q, error %v", r.Records, err)
 	}

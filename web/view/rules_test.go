@@ -43,7 +43,7 @@ func narration(t *testing.T, settings string) string {
 	var said strings.Builder
 	for _, line := range []string{"put image v2", "get image", isolate} {
 		give(t, r, line)
-		for until := r.World().Now() + sim.Second; r.World().Now() < until && r.Step(); {
+		for until := r.World().Now() + 4*sim.Second; r.World().Now() < until && r.Step(); {
 			w := r.World()
 			f := Project(r, Lens{Story: true})
 			c := f.Caption
@@ -95,7 +95,7 @@ func TestAStrandedMemberIsNotHealthy(t *testing.T) {
 func TestACrashedLeaderIsSucceededInALaterTerm(t *testing.T) {
 	r := settled(t, "preset=raft leader=n1 n1.term=8 down=n1 first-timeout=n2")
 	give(t, r, "restart n1")
-	r.Advance(2*sim.Second, 1<<20)
+	r.Advance(r.World().Now()+sim.Second, 1<<20)
 	if got := whyHost(r, sim.Member(1)).Title; got != "n1 follows n2 in term 9" {
 		t.Error(got)
 	}

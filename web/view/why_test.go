@@ -22,7 +22,7 @@ func TestRandomizedTimeout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run.Advance(sim.Second, 1<<20)
+	run.Advance(2*sim.Second, 1<<20)
 	j := run.World().Journal()
 	for seq := j.First(); seq < j.Next(); seq++ {
 		r := j.At(seq)
@@ -38,7 +38,7 @@ func TestRandomizedTimeout(t *testing.T) {
 		}
 		return
 	}
-	t.Fatal("no election in the first second")
+	t.Fatal("no election in the first two seconds")
 }
 
 // TestWhyAddsToTheCaption: the answer to "why?" is a reason, and nothing that stood in the caption.

@@ -20,7 +20,7 @@ func TestCaptionsAgreeWithTheEndOfTheirStep(t *testing.T) {
 			`once's lease expires`, `A lease expires`},
 		"causes come first": {homePage() + "run 2s\nsplit n3 | n1,n2 &\ncrash n3\nrun 5s",
 			`(?s)The network splits.*n3 crashes`, `say .*(wins|takes over).*n3 crashes`},
-		"a discarded write is named": {"at 2s split n1 | n2,n3\nat 2s put replicas 7 --endpoint n1\nrun 9s\nheal",
+		"a discarded write is named": {"at 3s split n1 | n2,n3\nat 3s put replicas 7 --endpoint n1\nrun 9s\nheal",
 			`n1 discards replicas=7`, `discards entr`},
 	} {
 		t.Run(name, func(t *testing.T) {

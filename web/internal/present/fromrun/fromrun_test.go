@@ -51,7 +51,7 @@ func TestARunReadsAsIfWritten(t *testing.T) {
 			homePage() + "run 7348.182ms\ncrash leader\nrun 6123.4ms\nload off --client c2 &\nput color red\nrun 81.77ms",
 			`(?s)left out.*step Crash the leader\ncrash \w+\nsay .*takes over.*step Write color=red\nput color red\nsay `,
 			`load |run |clients=|members=|canary`},
-		"three crashes": {"config members=5\nat 2s crash n1\nat 2s crash n2\nat 2s crash n3\nrun 5s",
+		"three crashes": {"config members=5\nat 3s crash n1\nat 3s crash n2\nat 3s crash n3\nrun 5s",
 			`step Crash n1, n2, n3\n`, `Crash the leader`},
 		"first start": {
 			"run 7s\nmember add n4 --learner\nrun 2s\nrestart n4\nrun 2s\ncrash n4\nrun 2s\nrestart n4\nrun 2s",
@@ -60,7 +60,7 @@ func TestARunReadsAsIfWritten(t *testing.T) {
 		"nothing":     {"view keys\nrun 1.2345s", `^view keys\nsay .*\n\nstep New step`, `config`},
 		"interrupted": {"put a 1\nrun 1.234ms\ncrash n1\nrun 9.87654s", `put a 1\nrun 1(\.2)?ms\n`, `#`},
 		"just given":  {"crash n1 &", `crash n1\nsay .*takes over`, `run `},
-		"mistyped":    {"at 1s etcdctl put\nrun 2s", `# Left out.*put`, `step [^N]`},
+		"mistyped":    {"at 3s etcdctl put\nrun 2s", `# Left out.*put`, `step [^N]`},
 		"kubectl": {"controlplane start\nkubectl create deployment web --image=nginx\nrun 3.21234s",
 			`\nkubectl create deployment web --image=nginx\n`, `\nat |shell`},
 		"clients": {"config clients=2\netcdctl put a 1\nrun 1s\netcdctl put b 2 --client c2\nrun 1s",

@@ -161,6 +161,7 @@ type Component struct {
 	Which          string       // the arguments that name it in a command
 	Start          string       // the command that starts another like it, without --server
 	Repair         string       // the command that resumes or restarts it
+	LacksLease     bool         // it has lost its leader election Lease, or has yet to get it
 
 	number uint32
 }
@@ -182,6 +183,7 @@ func components(w *world.World) (list []Component) {
 				Own: x.Link, Which: which, Start: startCommand(w, x, h), number: programs[i].Number}
 			c.Link, _ = inspect.Connection(w, h, x.Server, []sim.Host{x.Server})
 			c.Link = c.Link.With(x.Link)
+			c.LacksLease = !x.Works()
 			if x.Paused {
 				c.Link, c.Repair = inspect.Paused, "controller resume"+which
 			}

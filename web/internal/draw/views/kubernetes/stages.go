@@ -89,11 +89,15 @@ func (m *Model) obstacle(f *wire.Frame, s Stage) (own topic.Obstacle) {
 		return own
 	}
 	server := m.Command.Server
+	var standby topic.Obstacle // It comes last, because a fault of etcd or of the API server would be its cause.
 	check := func(name string, kind actors.Kind, c *Component) {
 		if trouble := c.trouble(); trouble != "" {
 			own = topic.FaultyComponent(name+": "+trouble, kind)
-		} else {
-			server = c.Server
+			return
+		}
+		server = c.Server
+		if c.LacksLease {
+			standby = topic.FaultyComponent(name+": "+tr.T("waiting for its Lease"), kind)
 		}
 	}
 	switch s {
@@ -129,7 +133,10 @@ func (m *Model) obstacle(f *wire.Frame, s Stage) (own topic.Obstacle) {
 	if s < OnDisks && m.Command.Waited < longWait { // The write has not needed a disk yet.
 		return own
 	}
-	return m.etcdObstacle(f, server)
+	if slow := m.etcdObstacle(f, server); slow.Label != "" {
+		return slow
+	}
+	return standby
 }
 
 // etcdObstacle returns what makes a server's writes wait. A slow disk does if it is the leader's, if the server uses
@@ -177,6 +184,9 @@ func (m *Model) serverTrouble(s *wire.Server) string {
 
 // blocked says what keeps a component from its work, whether the fault is its own or its API server's.
 func (m *Model) blocked(f *wire.Frame, c *Component) string {
+	if c.trouble() == "" && c.LacksLease {
+		return tr.T("waiting for its Lease")
+	}
 	if c.trouble() == "" && slices.ContainsFunc(f.Servers, func(s wire.Server) bool {
 		return s.Name == c.Server && (!s.Up || s.Paused || !m.Quorum.Exists() || m.strandedServer(s.Name) != nil)
 	}) {

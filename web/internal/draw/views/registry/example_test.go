@@ -302,6 +302,7 @@ func TestComponentsMoveToAnotherAPIServer(t *testing.T) {
 		for _, part := range parts {
 			u.click(part, "Restart it with API server a2")
 		}
+		u.run("run 20s") // The Leases of the former processes have to expire.
 		u.click("Scale", "6 pods")
 		u.sees("6 of 6 pods are running")
 	}
@@ -399,5 +400,18 @@ func TestAStaleReadDoesNotLookLikeASuccess(t *testing.T) {
 	u.run("split n1 | n2,n3\nrun 4s\nput flag off --endpoints n3\nrun 1s")
 	if readsInGreen() {
 		t.Error("a stale value is green")
+	}
+}
+
+func TestControllersStopInAnOutageAndComeBack(t *testing.T) {
+	const stopped = "waiting for its Lease"
+	u := openPage(t, "kubernetes")
+	u.run(action.KubernetesExample(3, nil))
+	u.send(wire.Action{Kind: wire.Do, Text: "crash n1\ncrash n2\nrun 15s"})
+	u.sees(stopped)
+
+	u.send(wire.Action{Kind: wire.Do, Text: "restart n1\nrestart n2\nrun 1m"})
+	if strings.Contains(u.shown(), stopped) {
+		t.Errorf("a controller has not come back: %s", u.shown())
 	}
 }

@@ -44,7 +44,7 @@ func TestChartsDrawNoLineWhereThereIsNoData(t *testing.T) {
 		"a crash":        {"metrics", crashed, "chart etcd_mvcc_db_total", []string{"All metrics", "n1"}, 2},
 		"the write rate": {"metrics", stopped, "chart", nil, 2},
 		"the file size":  {"disk", stopped, "trend", nil, 3}, // with the legend's
-		"an API server without requests": {"metrics", "run until leader\napiserver add\nrun 3s\n" +
+		"an API server without requests": {"metrics", "config preset=article\nrun until leader\napiserver add\nrun 3s\n" +
 			"kubectl get pods\nrun 3s\nkubectl get pods\nrun 500ms", "chart apiserver_request_duration",
 			[]string{"All metrics", "API server"}, 3},
 	} {

@@ -47,7 +47,7 @@ func TestTheLatencyStepsAddUpToTheMeanThatIsShown(t *testing.T) {
 // happened to be drawn on the way.
 func latencyAfter(t *testing.T, script string) *user {
 	u := open(t, "quorum")
-	u.run("timeout n1\nrun 1s\n" + script)
+	u.run("config seed=1\ntimeout n1\nrun 1s\n" + script)
 	u.send(wire.Action{Kind: wire.Panel, Text: "latency"})
 	return u
 }

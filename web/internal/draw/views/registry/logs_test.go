@@ -10,7 +10,7 @@ import (
 func TestFilterTheLogAndFollowALineToItsCause(t *testing.T) {
 	u := open(t, "logs")
 	u.click("Stall a disk")
-	u.sees("The most frequent warning")
+	u.sees("slow fdatasync")
 	u.run("run 20s")
 	u.sees("There has been no warning for")
 	u.click("Warnings and errors")

@@ -134,7 +134,7 @@ func troubledControllers(s subject) (n int64) {
 	for _, c := range s.w.Clients() {
 		for _, x := range s.w.Console().Controllers(c.Host) {
 			isLinked := x.Link == console.LinkOK && talks(s.w, c.Host, x.Server) && s.w.Network().Takes(x.Server, c.Host) == 0
-			n += bit(int64(x.Kind()) == s.at && (x.Paused || s.w.Paused(c.Host) || !isLinked))
+			n += bit(int64(x.Kind()) == s.at && (x.Paused || s.w.Paused(c.Host) || !isLinked || !x.Works()))
 		}
 	}
 	// There are many kubelets, so one can be missing while others run.
