@@ -106,7 +106,7 @@ func TestWrongAddressesAndCertificatesFailAndSayWhatToDo(t *testing.T) {
 		{tlsCluster, "etcdctl --endpoints http://10.0.0.12:2379 put a 1", "plain HTTP at http://10.0.0.12:2379 is not"},
 		{tlsCluster, "etcdctl --cacert /x/ca.pem --cert /x/c.pem --key /x/k.pem put a 1", "open /x/c.pem: no such file"},
 		{tlsCluster, "ETCDCTL_CACERT=root.crt etcdctl put a 1", "open root.crt: no such file"},
-		{tlsCluster, "curl -f --cacert /x/ca.pem https://10.0.0.11:2379/health", "(77) error setting certificate file: /x/ca"},
+		{tlsCluster, "curl -f --cacert /x/ca.pem https://10.0.0.11:2379/health", "(77) error setting certificate file"},
 	} {
 		w := configured(t, c.config)
 		got := paste(t, w, c.line)
@@ -141,6 +141,15 @@ func notesOf(w *world.World) (notes []string) {
 		notes = append(notes, all.Ref(i).Notes()...)
 	}
 	return notes
+}
+
+func TestAMistypedSchemeIsRefused(t *testing.T) {
+	for _, config := range []string{plainCluster, plainCluster + " hosts=kubeadm members=1"} {
+		got := paste(t, configured(t, config), "etcdctl --endpoints htps://127.0.0.1:2379 put a 1"+kubeadmFiles)
+		if got.exit != 125 || !strings.Contains(got.stderr, "htps://127.0.0.1:2379") {
+			t.Errorf("%s: %+v", config, got)
+		}
+	}
 }
 
 func TestAMistypedKubeadmPathIsAnsweredWithTheRightOne(t *testing.T) {

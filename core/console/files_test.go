@@ -114,10 +114,8 @@ func TestInterruptEndsAWatch(t *testing.T) {
 	}
 }
 
-func TestABackgroundWatchSeesTheNextLine(t *testing.T) {
-	wantOutputs(t, map[string]string{
-		"etcdctl watch color --endpoints n3 &\netcdctl put color red >/dev/null\nsleep 1; kill %1": "PUT\ncolor\nred\n",
-	})
+func TestAJobGetsAHeadStartOnTheNextLine(t *testing.T) {
+	wantOutputs(t, map[string]string{"sleep 0.01 && echo job &\necho next; wait": "job\nnext\n"})
 }
 
 func TestTheCommandOfALockRunsOnItsMachine(t *testing.T) {

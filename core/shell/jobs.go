@@ -43,6 +43,10 @@ func (c *carrier) startJob(it *item, lead sim.Time) (ended bool) {
 		return true
 	}
 	c.children = slices.Concat(c.children, a.Jobs)
+	if lead == 0 {
+		c.status = 0
+		return true
+	}
 	return c.call(&Wanted{Sleep: lead}, streams{out: c.err, err: c.err})
 }
 

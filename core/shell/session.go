@@ -105,7 +105,7 @@ type Step struct {
 	Want     *Wanted    // the command to carry out next; nil: it waits for the last one, or it has ended
 	Ended    bool
 	Exit     int
-	Beside   *Session // what it begins in the background
+	Beside   *Session // the job that Want is to begin in the background
 	Edit     *Edit    // the file that it would open in an editor
 
 	Failures []Failure // so far
@@ -186,7 +186,9 @@ func (s *Session) Next() Step {
 	switch {
 	case !it.background:
 		ended = c.item(&it, input{}, &out)
-	case s.Left() > 1 && s.prog.items[s.at+1].line == it.line:
+	case s.Left() == 1: // Whoever gives the next command decides when, as a figure does with a run line.
+		ended = c.startJob(&it, 0)
+	case s.prog.items[s.at+1].line == it.line:
 		ended = c.startJob(&it, headStart)
 	default:
 		ended = c.startJob(&it, lineHeadStart)

@@ -18,7 +18,7 @@ import (
 )
 
 // The handshakes of etcdctl, curl and a node's API server. The simulator's own commands and programs, such as load or a
-// put without the word etcdctl, have no files and skip them.
+// put with neither the word etcdctl nor a TLS flag, have no files and skip them.
 
 // caller is a running etcdctl or API server, with the TLS configuration that it has loaded.
 type caller struct {

@@ -1,6 +1,8 @@
 package world
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
@@ -25,7 +27,7 @@ func (w *World) commandClient(c script.Command) error {
 		return err
 	}
 	etcdctl, err := w.loadEtcdctl(h, c, f)
-	if err != nil {
+	if err := cmp.Or(vetSyntax(c, f), err); err != nil {
 		w.given(c)
 		w.printUtility(h, c, f, failedLoad(err))
 		return nil

@@ -48,6 +48,17 @@ func (d destination) url() string {
 	return "http://" + a.host + ":" + a.port
 }
 
+// vetSyntax refuses an endpoint such as tcp://HOST, which a real etcdctl cannot dial. It applies under hosts= too.
+func vetSyntax(c script.Command, f script.Flags) error {
+	for text := range strings.SplitSeq(string(f.Endpoints), ",") {
+		scheme, _, isURL := strings.Cut(text, "://")
+		if isURL && scheme != "http" && scheme != "https" && isEtcdctl(c) {
+			return &unsupported.Error{What: "the address " + script.Word(text), Instead: "Use http:// or https://."}
+		}
+	}
+	return nil
+}
+
 // vetCommand returns the notes on a command's endpoints, or else how it exits without connecting.
 func (w *World) vetCommand(h sim.Host, c script.Command, f script.Flags, to resolved) ([]msg.Text, *console.Result) {
 	var list []destination

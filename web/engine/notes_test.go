@@ -13,7 +13,9 @@ import (
 
 func TestABlockGetsEachNoteOnce(t *testing.T) {
 	const block = "(etcdctl put color red; etcdctl get color; etcdctl del color)"
-	out := typeLines(t, "export ETCDCTL_CACERT=/etc/ca.crt", block, block)
+	const variables = "P=/etc/kubernetes/pki/etcd; " +
+		"export ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key"
+	out := typeLines(t, variables, block, block)
 	if n := strings.Count(out, "Certificates are not checked"); n != 2 {
 		t.Errorf("two blocks got the note %d times:\n%s", n, out)
 	}

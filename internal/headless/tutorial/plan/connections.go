@@ -126,11 +126,16 @@ func (plan *Plan) connections() (list []connection) {
 			sh.variables = before
 		}
 	}
-	for i := range list {
-		list[i].endpoints = throughGateways(list[i].endpoints, plan.end.gateways)
+	for i, c := range list {
+		list[i].endpoints = firstFew(throughGateways(firstFew(c.endpoints), plan.end.gateways))
 	}
 	return list
 }
+
+// maxAddresses bounds the work for a page with huge lists. It is far more than a cluster has members.
+const maxAddresses = 20
+
+func firstFew[T any](list []T) []T { return list[:min(len(list), maxAddresses)] }
 
 // throughGateways replaces the address of a gateway with those that it forwards to.
 func throughGateways(endpoints []endpoint, gateways []*Gateway) (reached []endpoint) {
@@ -184,7 +189,7 @@ func unroll(text string, loops []codeblock.Loop) []string {
 			continue
 		}
 		var texts []string
-		for _, value := range loopValues(loop) {
+		for _, value := range firstFew(loopValues(loop)) {
 			texts = append(texts, strings.ReplaceAll(ReplaceWord(text, plain, value), braced, value))
 		}
 		return texts

@@ -94,14 +94,15 @@ func (p *Planner) checkSudo(s *Step) {
 	}
 }
 
-// checkScheme points out an endpoint such as tcp://HOST, because the simulator ignores any scheme but https.
+// checkScheme corrects an endpoint such as tcp://HOST.
 func (p *Planner) checkScheme(s *Step) {
 	for _, c := range s.Calls {
 		for endpoint := range strings.SplitSeq(c.Flag("--endpoints"), ",") {
-			scheme, _, isURL := strings.Cut(strings.ToLower(endpoint), "://")
+			scheme, _, isURL := strings.Cut(endpoint, "://")
 			isKnown := slices.Contains([]string{"http", "https", "unix", "unixs"}, scheme) || strings.ContainsAny(scheme, "$<")
 			if needsCluster(c.Words) && isURL && !isKnown {
 				s.remark(Correction, msg.New("A real etcdctl cannot connect to %s. Use http:// or https://", endpoint))
+				p.rewrite(s, ReplaceWord(s.Syntax.Text, scheme+"://", "http://"))
 				return
 			}
 		}

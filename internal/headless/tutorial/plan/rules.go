@@ -34,7 +34,7 @@ var rules = []rule{
 	{"etcdutl", inBlock | Setup, (*Planner).moveToEtcdutl},
 	// sudo: A `sudo` that would drop `ETCDCTL_` variables is a mistake.
 	{"sudo", anywhere, (*Planner).checkSudo},
-	// scheme: An endpoint such as `tcp://HOST` is a mistake.
+	// scheme: An endpoint such as `tcp://HOST` is a mistake, and runs with `http://`.
 	{"scheme", inBlock, (*Planner).checkScheme},
 	// simulator-flag: A flag that only the simulator has, such as `--endpoint`, is a mistake.
 	{"simulator-flag", Published, (*Planner).checkSimulatorFlags},

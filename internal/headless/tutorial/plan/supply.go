@@ -68,7 +68,7 @@ func (start *Start) supplyAddresses(connections []connection, authors string) {
 	var plain []endpoint
 	for _, c := range connections {
 		for _, e := range c.endpoints {
-			if !e.tls && !slices.ContainsFunc(plain, e.sameAddress) && len(plain) < MaxBlocks {
+			if !e.tls && !slices.ContainsFunc(plain, e.sameAddress) && len(plain) < maxAddresses {
 				plain = append(plain, e)
 			}
 		}
@@ -153,7 +153,7 @@ func adopter(members []*listener, e endpoint, list []endpoint, sharesHost bool) 
 		if hasHost && !sharesHost && !isOwnMachine(e.host) {
 			return nil // The port is wrong.
 		}
-		if strings.HasPrefix(e.host, l.name+".") {
+		if strings.HasPrefix(e.host, l.name+".") && len(l.urls) < maxAddresses {
 			return l
 		}
 	}
