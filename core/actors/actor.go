@@ -57,7 +57,7 @@ type Config struct {
 	ControlPlane int // how many of the first nodes are marked as the control plane
 }
 
-// Reports says which objects a scheduler or a kubelet writes besides pods. By default it writes none.
+// Reports says which objects a scheduler or a kubelet writes besides pods.
 type Reports struct {
 	Events bool
 	Nodes  bool // a kubelet registers its Nodes, and renews their Leases

@@ -19,7 +19,7 @@ func (c *Console) HasController(kind actors.Kind) bool {
 // MissingControlPlane returns the commands that would start the parts of a Kubernetes control plane that the run does
 // not have yet.
 func (c *Console) MissingControlPlane() (commands []script.Command) {
-	return c.MissingParts(script.ControlPlaneStart{})
+	return c.MissingParts(script.ControlPlaneStart{Reports: script.AllReports()})
 }
 
 // MissingParts is MissingControlPlane for a command whose flags the parts are to have.

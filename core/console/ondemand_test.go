@@ -104,12 +104,12 @@ func TestDeletingNamespaceRemovesOnDemandObjects(t *testing.T) {
 	})
 }
 
-func TestComponentsWriteEventsOnRequest(t *testing.T) {
+func TestComponentsWriteEvents(t *testing.T) {
 	const reasons = "kubectl get ev -o 'jsonpath={.items[*].reason}' --field-selector involvedObject.name="
 	runKubectlSteps(t, ready(t), []kubectlStep{
-		{[]string{"controlplane start"}, "kubectl run quiet --image=nginx", "pod/quiet created\n"},
-		{nil, "kubectl get events", "…run: controlplane start --events\n"},
-		{[]string{"controlplane start --events"}, "kubectl run web --image=nginx", "pod/web created\n"},
+		{[]string{"controlplane start --events=false"}, "kubectl run quiet --image=nginx", "pod/quiet created\n"},
+		{nil, "kubectl get events", "…run: controlplane start\n"},
+		{[]string{"controlplane start"}, "kubectl run web --image=nginx", "pod/web created\n"},
 		{nil, "kubectl describe pod web | tail -7 | head -4", "Events:\n" +
 			"  Type    Reason     Age   From               Message\n" +
 			"  ----    ------     ----  ----               -------\n" +
@@ -127,16 +127,16 @@ func TestKubeletsRenewNodeLeases(t *testing.T) {
 	const renewals = "etcdctl get /registry/leases/kube-node-lease/node2 --keys-only -w json | jq '.kvs[0].version'"
 	w := ready(t)
 	runKubectlSteps(t, w, []kubectlStep{
-		{[]string{"controlplane start"}, "kubectl get nodes", "…run: controlplane start --register-nodes\n"},
-		{[]string{"controlplane start --register-nodes"}, "kubectl get no node1 --no-headers; " + keys("/registry/minions"),
+		{[]string{"controlplane start --register-nodes=false"}, "kubectl get nodes", "…run: controlplane start\n"},
+		{[]string{"controlplane start"}, "kubectl get no node1 --no-headers; " + keys("/registry/minions"),
 			"node1   Ready   <none>   5s    v1.37.2\n" +
 				"/registry/minions/node1\n/registry/minions/node2\n/registry/minions/node3\n"},
 		{nil, renewals, "2\n"},
 		{nil, renewals, "3\n"},
 		{nil, "kubectl delete lease -n kube-node-lease node2 -o name; sleep 3; " + renewals, "…node2\n1\n"},
 	})
-	if err := order(w, "controlplane start --register-nodes"); err == nil {
-		t.Error("a command that changes nothing was accepted")
+	if err := order(w, "controlplane start --register-nodes"); err != nil {
+		t.Errorf("a script that asks for Nodes, which it has by default, fails: %v", err)
 	}
 }
 

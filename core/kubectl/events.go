@@ -176,8 +176,8 @@ func (p *Process) explainAbsence(r kubeapi.Resource) {
 	switch {
 	case !p.controlPlane.Unreported.Has(r):
 	case r == kubeapi.Events:
-		p.complain("etcdscope: to have the scheduler and kubelets write Events, run: controlplane start --events\n")
+		p.complain("etcdscope: to have the scheduler and kubelets write Events, run: controlplane start\n")
 	case r == kubeapi.Nodes:
-		p.complain("etcdscope: to have kubelets register their Nodes, run: controlplane start --register-nodes\n")
+		p.complain("etcdscope: to have kubelets register their Nodes, run: controlplane start\n")
 	}
 }

@@ -79,7 +79,8 @@ var flags = [...]flag{
 	{name: "--size", kind: aNumber, want: msg.Mark("a number of bytes")},
 	{name: "--resource-version", kind: aNumber, want: msg.Mark("a resourceVersion")},
 	{name: "--namespace", kind: aText, want: msg.Mark("the name of a namespace"), other: "-n"},
-	{name: "--list-first"}, {name: "--elect", mayBeOn: true}, {name: "--events"}, {name: "--register-nodes"},
+	{name: "--list-first"},
+	{name: "--elect", mayBeOn: true}, {name: "--events", mayBeOn: true}, {name: "--register-nodes", mayBeOn: true},
 	{name: "--event-ttl", kind: aTime, want: msg.Mark("a duration such as 1h")},
 	{name: "--nodes", kind: aText, want: msg.Mark("names such as node1,node2")},
 	{name: "--timeout", kind: aTime, want: msg.Mark("a duration such as 30s")},
@@ -118,6 +119,14 @@ type option struct {
 
 // options are the flags of a line.
 type options []option
+
+// isOn returns the value of a switch that may be on by default.
+func (os options) isOn(name string, byDefault bool) bool {
+	if !os.has(name) {
+		return byDefault
+	}
+	return !os.find(name).isOff
+}
 
 func (os options) find(name string) *option {
 	for i := range os {

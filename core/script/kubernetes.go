@@ -31,11 +31,30 @@ type ControlPlaneStart struct {
 // Reports says which objects a scheduler or a kubelet writes besides pods.
 type Reports struct{ Events, Nodes bool }
 
-func (r Reports) flags() string {
-	return flagIf("events", r.Events) + flagIf("register-nodes", r.Nodes)
+// AllReports returns what a real control plane writes, which is the default.
+func AllReports() Reports { return Reports{Events: true, Nodes: true} }
+
+// DefaultReports returns those that a kind of controller can write.
+func DefaultReports(kind string) Reports {
+	return Reports{Events: kind != "controller-manager", Nodes: kind == "kubelet"}
 }
 
-func reportsOf(o options) Reports { return Reports{o.has("--events"), o.has("--register-nodes")} }
+// flags returns those that differ from some defaults.
+func (r Reports) flags(defaults Reports) string {
+	return flagUnless("events", r.Events, defaults.Events) + flagUnless("register-nodes", r.Nodes, defaults.Nodes)
+}
+
+func reportsOf(o options, defaults Reports) Reports {
+	return Reports{o.isOn("--events", defaults.Events), o.isOn("--register-nodes", defaults.Nodes)}
+}
+
+// flagUnless returns a switch with its value, unless that is the default.
+func flagUnless(name string, isOn, byDefault bool) string {
+	if isOn == byDefault {
+		return ""
+	}
+	return " --" + name + "=" + strconv.FormatBool(isOn)
+}
 
 func eventTTLFlag(ttl sim.Time) string {
 	if ttl == 0 {
@@ -47,7 +66,7 @@ func eventTTLFlag(ttl sim.Time) string {
 func (ControlPlaneStart) command() {}
 
 func (c ControlPlaneStart) String() string {
-	return "controlplane start" + c.Reports.flags() + eventTTLFlag(c.EventTTL)
+	return "controlplane start" + c.Reports.flags(AllReports()) + eventTTLFlag(c.EventTTL)
 }
 
 // skipFallback is the feature of NoTurn (k8s.io/apiserver pkg/features/kube_features.go). It is alpha.
@@ -149,10 +168,8 @@ func (c ControllerAdd) String() string {
 	if c.Nodes != Nodes {
 		s += flagText("nodes", c.Nodes)
 	}
-	if c.Elect != Elects(c.Kind) {
-		s += " --elect=" + strconv.FormatBool(c.Elect)
-	}
-	return s + c.Reports.flags() + c.Flagged.String()
+	s += flagUnless("elect", c.Elect, Elects(c.Kind))
+	return s + c.Reports.flags(DefaultReports(c.Kind)) + c.Flagged.String()
 }
 
 func (c RequestsAdd) String() string {
@@ -223,7 +240,7 @@ func (r *reader) kubernetes(verb string, o options) (Command, bool) {
 	to := Flagged{Name(o.text("--server")), Name(o.text("--client"))}
 	switch verb {
 	case "controlplane start":
-		return ControlPlaneStart{Reports: reportsOf(o), EventTTL: r.eventTTL(o)}, true
+		return ControlPlaneStart{Reports: reportsOf(o, AllReports()), EventTTL: r.eventTTL(o)}, true
 	case "apiserver add":
 		return r.server(o), true
 	case "informer add":
@@ -269,11 +286,9 @@ func (r *reader) eventTTL(o options) sim.Time {
 
 func (r *reader) controller(o options, to Flagged) ControllerAdd {
 	c := ControllerAdd{Kind: r.oneOf(msg.Mark("controller"), controllers[:]), Nodes: cmp.Or(o.text("--nodes"), Nodes),
-		Flagged: to, Reports: reportsOf(o)}
-	c.Elect = Elects(c.Kind)
-	if o.has("--elect") {
-		c.Elect = !o.find("--elect").isOff
-	}
+		Flagged: to}
+	c.Elect = o.isOn("--elect", Elects(c.Kind))
+	c.Reports = reportsOf(o, DefaultReports(c.Kind))
 	switch {
 	case c.Reports.Events && c.Kind == "controller-manager":
 		r.fail(o.find("--events").col,

@@ -583,12 +583,11 @@ var verbs = [...]Verb{
 		Examples: []string{"compactor stop", "compactor stop --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controlplane start", Category: Kubernetes,
-		Usage: "controlplane start [--events] [--register-nodes] [--event-ttl 1h]",
+		Usage: "controlplane start [--events=false] [--register-nodes=false] [--event-ttl 1h]",
 		Help: msg.Mark("Starts everything that pods need in order to run: an API server, the controller manager, the " +
-			"scheduler and three nodes. It skips the parts that already exist. With --events, the scheduler and kubelets " +
-			"write Events. With --register-nodes, kubelets create their Nodes and renew a Lease for each every 10 s. Both " +
-			"also apply to parts that are already running."),
-		Examples: []string{"controlplane start", "controlplane start --events --register-nodes"},
+			"scheduler and three nodes. It skips the parts that already exist. The scheduler and kubelets write Events, " +
+			"and kubelets create their Nodes and renew a Lease for each every 10 s, unless you turn that off."),
+		Examples: []string{"controlplane start", "controlplane start --events=false --register-nodes=false"},
 		flags:    []string{"--events", "--register-nodes", "--event-ttl"},
 	}, {
 		Name: "apiserver add", Category: Kubernetes,
@@ -625,15 +624,14 @@ var verbs = [...]Verb{
 		Examples: []string{"informer resume", "informer resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller add", Category: Kubernetes,
-		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect=false] [--events] " +
-			"[--register-nodes] [--server a1] [--client c1]",
+		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect=false] " +
+			"[--events=false] [--register-nodes=false] [--server a1] [--client c1]",
 		Help: msg.Mark("Starts a Kubernetes component: the controller manager creates pods for Deployments, the scheduler " +
 			"assigns " +
 			"them to nodes, and the kubelet runs them. The first two work only while they hold their leader election " +
-			"Lease, unless you give --elect=false. With --events, the scheduler or kubelet writes Events. With " +
-			"--register-nodes, the kubelet creates its Nodes and renews their Leases."),
+			"Lease, unless you give --elect=false. The other flags are those of controlplane start."),
 		Examples: []string{"controller add controller-manager", "controller add scheduler --client c2",
-			"controller add kubelet --nodes node1", "controller add kubelet --events --register-nodes"},
+			"controller add kubelet --nodes node1", "controller add kubelet --events=false"},
 		args:  []kind{aController},
 		flags: []string{"--nodes", "--elect", "--events", "--register-nodes", "--server", "--client"},
 	}, {

@@ -108,8 +108,9 @@ func (w *World) startComponent(node sim.Host, pod *staticPod) {
 		w.console.SetEndpoints(server, endpoints)
 		w.act(script.Restart{Member: name, By: script.ByKubelet})
 	default:
-		w.act(script.ControllerAdd{Kind: kindOf(c).String(), Nodes: strings.Join(w.workers(), ","), Elect: true,
-			Flagged: script.Flagged{Server: name}, By: script.ByKubelet})
+		kind := kindOf(c).String()
+		w.act(script.ControllerAdd{Kind: kind, Nodes: strings.Join(w.workers(), ","), Elect: true,
+			Reports: script.DefaultReports(kind), Flagged: script.Flagged{Server: name}, By: script.ByKubelet})
 	}
 }
 

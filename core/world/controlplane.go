@@ -7,11 +7,8 @@ import (
 // commandControlPlane starts whatever is missing of an API server, the controller manager, the scheduler and kubelets.
 func (w *World) commandControlPlane(c script.ControlPlaneStart) error {
 	missing := w.console.MissingParts(c)
-	switch {
-	case c.EventTTL != 0 && w.servers > 0:
+	if c.EventTTL != 0 && w.servers > 0 {
 		return refuse("--event-ttl only applies to a new API server, and this run already has one")
-	case len(missing) == 0 && !w.console.LacksReports(c.Reports):
-		return refuse("the control plane is already running")
 	}
 	h, _, err := w.asks(script.Flags{}) // the controllers run at c1, which may be paused
 	if err != nil {

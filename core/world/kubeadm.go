@@ -67,7 +67,7 @@ func (w *cluster) restartKubelets(node sim.Host) {
 		Kind:         actors.Kubelet.String(),
 		Nodes:        strings.Join(append(names, w.workers()...), ","),
 		Flagged:      script.Flagged{Server: script.Name(hostOfPod(node, kubeadm.APIServer).String())},
-		Reports:      script.Reports{Nodes: true},
+		Reports:      script.AllReports(),
 		ControlPlane: len(names),
 		By:           script.ByKubelet,
 	})

@@ -73,7 +73,7 @@ func TestAnUnfinishedLessonGoesOnWithItsSettings(t *testing.T) {
 }
 
 func TestAnOldLinkIsStoredAgainWithAllThreeSettings(t *testing.T) {
-	o := openLink(t, "#v=1&members=5&a=1000000+put+color+red&t=2000000")
+	o := openLink(t, "#v=1&members=5&clients=2&preset=article&seed=1&a=1000000+put+color+red&t=2000000")
 	for _, setting := range []string{"&preset=article&", "&version=3.6&", "&tcp-backoff=false&"} {
 		if !strings.Contains(o.kept.Link, setting) {
 			t.Errorf("%s lacks %s", o.kept.Link, setting)

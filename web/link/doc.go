@@ -11,7 +11,7 @@
 // everything in a value that could separate anything, also for the chat program that the link passes through, is
 // percent-encoded.
 //
-// A link that leaves out preset, version or tcp-backoff is read as one from before links named them: see Run.Settings.
+// Run.Settings says what a link means by leaving out preset, version or tcp-backoff.
 //
 // A longer run is packed, into base64url over deflate over msgpack:
 //

@@ -154,7 +154,7 @@ func asSetting(key string, following []string) string {
 
 // configure reads the script and the settings. Those on the command line override the script's.
 func (o *clusterOptions) configure(settings []string, s Streams) error {
-	pairs := []config.Pair{{Key: "preset", Value: "etcd"}} // Real clients have timeouts that suit etcd's.
+	var pairs []config.Pair
 	set := func(key, value string) {
 		pairs = slices.DeleteFunc(pairs, func(p config.Pair) bool { return p.Key == key })
 		pairs = append(pairs, config.Pair{Key: key, Value: value})

@@ -62,7 +62,7 @@ var helps = map[string]helptext.Command{
 			"or not simulated is reported, but fails only with --strict. Nothing runs on this machine.",
 		Note: stdinNote,
 		Examples: []string{"etcdscope check tutorial.md", "etcdscope check --plan tutorial.md",
-			"etcdscope check --strict --json --config version=3.7 tutorial.md"},
+			"etcdscope check --strict --json --config version=3.6 tutorial.md"},
 	},
 	"hash": {
 		Operands: "FILE",

@@ -174,7 +174,7 @@ func (d *draft) startWithKubeadm(page *survey) {
 	}
 }
 
-const startControlPlane = "controlplane start --register-nodes"
+const startControlPlane = "controlplane start"
 
 // startReady begins with a running cluster. supply.go later adds the addresses that its clients use.
 func (d *draft) startReady(page *survey) {

@@ -14,9 +14,9 @@ func KubernetesExample(clients int, members []string) string {
 run until a1.ready within 10s
 controller add controller-manager --client c%[1]d
 controller add scheduler --client c%[1]d
-controller add kubelet --nodes node1 --register-nodes --client c%[2]d
-controller add kubelet --nodes node2 --register-nodes --client c%[2]d
-controller add kubelet --nodes node3 --register-nodes --client c%[2]d
+controller add kubelet --nodes node1 --client c%[2]d
+controller add kubelet --nodes node2 --client c%[2]d
+controller add kubelet --nodes node3 --client c%[2]d
 %[3]skubectl create deployment web --image=nginx --replicas=3
 run 5s
 kubectl scale deployment web --replicas=4`, min(clients, 2), min(clients, 3), servers)

@@ -52,7 +52,7 @@ func (m *Model) offer(c *picture.Canvas) {
 		first = action.Control{Label: tr.T("Start Kubernetes"),
 			Action: inspect.Elected(f, action.KubernetesExample(len(f.Clients), otherControlPlanes(f)))}
 	} else if !m.complete() {
-		first = item(tr.T("Start the control plane"), "controlplane start --register-nodes")
+		first = item(tr.T("Start the control plane"), "controlplane start")
 	}
 	remove := item(tr.T("Delete a pod"), "kubectl delete pod "+m.Pod+" --wait=false"+m.serverFlag(f))
 	repairs := slices.Clone(m.Log.Repairs)
@@ -84,7 +84,7 @@ func (m *Model) offerMore(c *picture.Canvas) {
 		c.More = append(c.More, item(tr.T("Delete deployment"), "kubectl delete deployment "+m.Deployment))
 	}
 	if m.Unreported {
-		c.More = append(c.More, item(tr.T("Turn on Events and Nodes"), "controlplane start --events --register-nodes"))
+		c.More = append(c.More, item(tr.T("Turn on Events and Nodes"), "controlplane start"))
 	}
 }
 

@@ -126,7 +126,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		store, m.Member = member.Store(), inspect.Host(w, member)
 	}
 	c := w.Console()
-	m.Unreported = c.LacksReports(script.Reports{Events: true, Nodes: true})
+	m.Unreported = c.LacksReports(script.AllReports())
 	m.Quorum, m.Revision = topic.QuorumOf(status.Of(w)), store.Revision()
 	m.HasRealServer = w.HasRealAPIServer() && len(inspect.Servers(w)) == 0
 	m.Stranded = nil

@@ -216,6 +216,7 @@ func components(w *world.World) (list []Component) {
 func startCommand(w *world.World, x *console.Controller, client sim.Host) string {
 	start := script.ControllerAdd{Kind: x.Kind().String(), Nodes: cmp.Or(strings.Join(x.Nodes(), ","), script.Nodes)}
 	start.Elect = script.Elects(start.Kind)
+	start.Reports = script.DefaultReports(start.Kind)
 	for _, done := range w.Commanded() {
 		switch c := done.Command.(type) {
 		case script.ControllerAdd:

@@ -292,7 +292,7 @@ func TestOneNodeCanLoseItsNetworkAlone(t *testing.T) {
 }
 
 func TestComponentsMoveToAnotherAPIServer(t *testing.T) {
-	for _, start := range []string{action.KubernetesExample(3, nil), "controlplane start --events --register-nodes"} {
+	for _, start := range []string{action.KubernetesExample(3, nil), "controlplane start"} {
 		u := openPage(t, "kubernetes")
 		u.run(start + "\napiserver add\nrun 5s\ncrash a1")
 		parts := []string{"Controller manager", "Scheduler", "node1"}

@@ -70,7 +70,7 @@ func TestUnderLoadTheWriteThatIsShownIsDated(t *testing.T) {
 	u.run("load 100/s\nrun 1ms")
 	u.sees("Your write, sent at 1.")
 	u.run("run 500ms")
-	u.sees("A sample write, sent to n1 at 2.", "For recent writes, p50")
+	u.sees("A sample write, sent to n2 at 2.", "For recent writes, p50")
 
 	u = latencyAfter(t, "load 5000/s\nrun 3800ms")
 	u.sees("A sample write, sent to n2 at 4.")
