@@ -39,16 +39,13 @@ var companions = map[string]string{
 	"snapshot restore --mark-compacted": "b.db --bump-revision=1", "migrate --force": "--data-dir=d --target-version=3.7",
 }
 
-const apart = "it is read apart from the command, and test/hosts checks its effect"
-
 // withoutEffect lists the flags that change nothing here, with the reason. A key is a flag, a command, or both.
 var withoutEffect = map[string]string{
-	"--cacert": apart, "--cert": apart, "--key": apart, "--insecure-transport": apart,
-	"--insecure-skip-tls-verify": apart,
-	"--user":                     "the Go client ignores it without a password",
-	"--password":                 "the Go client ignores it without a user",
-	"--debug":                    "it only turns on gRPC's own logging",
-	"--insecure-discovery":       "it only qualifies --discovery-srv", "--discovery-srv-name": "likewise",
+	"--cert": "etcdctl refuses it without --key", "--key": "etcdctl refuses it without --cert",
+	"--user":               "the Go client ignores it without a password",
+	"--password":           "the Go client ignores it without a user",
+	"--debug":              "it only turns on gRPC's own logging",
+	"--insecure-discovery": "it only qualifies --discovery-srv", "--discovery-srv-name": "likewise",
 	"--dial-timeout":            "the dial does not block; only the commands that keep a lease alive wait for it",
 	"--initial-memory-map-size": "it only sizes etcdutl's memory map",
 	"version":                   "it makes no request and has one format",

@@ -22,8 +22,10 @@ func AddFailures(list []Failure, more ...Failure) []Failure {
 	return append(slices.Clip(list), more[:min(room, len(more))]...)
 }
 
+// isHelp recognizes etcdctl's help, in the layout of 3.6 or of 3.7.
 func (a Answer) isHelp() bool {
-	return strings.HasPrefix(a.Out, "NAME:\n") && strings.Contains(a.Out, "\nUSAGE:\n")
+	isIndented := strings.HasPrefix(a.Out, "NAME:\n") && strings.Contains(a.Out, "\nUSAGE:\n")
+	return isIndented || strings.Contains(a.Out, "\n\nUsage:\n  etcdctl ")
 }
 
 // recordFailure takes note of a command that has failed, unless the shell itself has asked for it.

@@ -22,9 +22,9 @@ const selectedStep = "#steps > [aria-current]"
 func editorLink(script string, step int) string {
 	var packed bytes.Buffer
 	w := zlib.NewWriter(&packed)
-	_, _ = w.Write([]byte(script))
+	_, _ = w.Write([]byte("preset=etcd version=3.7 tcp-backoff=true\n" + script))
 	_ = w.Close()
-	return fmt.Sprintf("editor/#walkthrough=1.%s&step=%d", base64.RawURLEncoding.EncodeToString(packed.Bytes()), step)
+	return fmt.Sprintf("editor/#walkthrough=2.%s&step=%d", base64.RawURLEncoding.EncodeToString(packed.Bytes()), step)
 }
 
 func openEditor(t *testing.T, script string, step int, setting drive.Setting) scope {

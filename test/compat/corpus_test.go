@@ -46,9 +46,15 @@ func linesOf(t *testing.T, name string, dirs ...string) (lines []string) {
 // replay exactly or be flagged.
 func mustReplay(name string) bool { return correctedRuns[name] == "" }
 
-// isCorrected reports whether a correction has changed a run of one of the later baselines. Since model 0.11, a member
-// that is stopped cleanly waits for its API server's watches.
-func isCorrected(name string) bool { return strings.TrimSuffix(name, ".etcd") == "static-pod-manifest" }
+// correctedLater names the runs of the later baselines that a correction has changed, and the correction.
+var correctedLater = map[string]string{
+	"static-pod-manifest":      "a member that is stopped cleanly waits for its API server's watches",
+	"expired-peer-certificate": fullControlPlane,
+	"kube-deployment":          fullControlPlane,
+	"kube-events":              fullControlPlane,
+}
+
+func isCorrected(name string) bool { return correctedLater[strings.TrimSuffix(name, ".etcd")] != "" }
 
 func read(t *testing.T, path string) string {
 	t.Helper()

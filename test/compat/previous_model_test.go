@@ -45,6 +45,9 @@ var correctedRuns = map[string]string{
 	"restart-in-minority.etcd":       stalledStreams,
 	"watch-minority.etcd":            stalledStreams,
 	"kube-initial-events.etcd":       "a load's ConfigMaps have data",
+	"kube-deployment.etcd":           fullControlPlane,
+	"endpoints.etcd":                 oneEndpoint,
+	"quota.etcd":                     oneEndpoint,
 }
 
 const (
@@ -52,6 +55,9 @@ const (
 	firstKeepAlive = "a session waits three seconds for its first keep-alive"
 	cancellation   = "a member stops working on a canceled request"
 	stalledStreams = "a cut stalls the streams between members without closing them"
+	oneEndpoint    = "a bare endpoint health reaches one member"
+
+	fullControlPlane = "controllers elect a leader, kubelets register their Nodes, and Events are written"
 )
 
 // TestUncorrectedRunsKeepTheirHashes compares the current ledger with that of model 0.1. TestModelVersion replays the

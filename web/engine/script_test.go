@@ -180,7 +180,7 @@ func TestOneCommandStartsAControlPlane(t *testing.T) {
 	s.enter("controlplane start")
 	s.wants("kubectl rollout status deployment web", "successfully rolled out")
 	s.wants("kubectl get pods | grep -c Running", "out 3\n")
-	s.wants("controlplane start", "already running")
+	s.wants("kubectl get nodes | grep -c Ready", "out 3\n")
 	if got := s.enter("kubectl run db --image=postgres"); strings.Contains(got, "No pods") {
 		t.Errorf("with a whole control plane:\n%s", got)
 	}

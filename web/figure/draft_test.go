@@ -208,7 +208,7 @@ func TestSuggestions(t *testing.T) {
 		{"", "member add n4 --learner",
 			"Run etcdctl member add | The request to add n4 fails. The error is “etcdserver: unhealthy cluster”. | "},
 		{"", "controlplane start",
-			"Start a control plane | An API server and the controllers start. | kubernetes brief"},
+			"Start a control plane | An API server and the controllers start. A kubelet creates a Node. | kubernetes brief"},
 		{"controlplane start", "kubectl create deployment web --image=nginx",
 			"Run kubectl create deployment | " +
 				"The controller manager creates a ReplicaSet. The controller manager creates a Pod. " +

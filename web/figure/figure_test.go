@@ -200,3 +200,11 @@ func TestEveryEntryPointReturnsAMistake(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEarlyTimedCommandIsNotTooLate(t *testing.T) {
+	f, err := figure.New(figure.Spec{Script: "at 1s crash n1\nrun 5s"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantIn(t, f.Link(), ";1000000+crash+n1")
+}

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/gofrs/flock"
 	_ "github.com/ncruces/go-sqlite3/driver" // SQLite without cgo
@@ -97,8 +98,9 @@ func lockDatabase(file string, shared bool) (*flock.Flock, error) {
 // openSQLite opens a file in one of SQLite's URI modes, such as "rw" or "rwc".
 func openSQLite(file, mode string, pragmas ...string) (*sql.DB, error) {
 	settings := url.Values{"mode": {mode}, "_pragma": append([]string{"busy_timeout(10000)"}, pragmas...)}
-	settings.Set("modeof", file) // The -wal and -journal files get the database's permissions.
-	db, err := sql.Open("sqlite3", fileURI(file)+"?"+settings.Encode())
+	settings.Set("modeof", file)                               // The -wal and -journal files get the database's permissions.
+	query := strings.ReplaceAll(settings.Encode(), "+", "%20") // SQLite does not read + as a space.
+	db, err := sql.Open("sqlite3", fileURI(file)+"?"+query)
 	if err == nil {
 		db.SetMaxOpenConns(8) // Each connection has its own copy of SQLite's memory.
 	}

@@ -44,7 +44,7 @@ func ours(t *testing.T, lines ...string) string {
 // play carries out a script.
 func play(t *testing.T, seed int, lines ...string) *world.World {
 	t.Helper()
-	text := fmt.Sprintf("config members=3 clients=2 preset=etcd seed=%d version=%v\nrun 5s\n%s\n", seed, release.Version,
+	text := fmt.Sprintf("config members=3 clients=2 seed=%d version=%v\nrun 5s\n%s\n", seed, release.Version,
 		strings.Join(lines, "\n"))
 	list, err := script.ParseScript(text)
 	if err != nil {

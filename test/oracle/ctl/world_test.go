@@ -150,7 +150,7 @@ func newOurs(t *testing.T) *ours {
 	t.Helper()
 	cfg := config.Default()
 	cfg.Version = release.Version
-	cfg.Members, cfg.Clients, cfg.Preset = 1, 4, "etcd"
+	cfg.Members, cfg.Clients = 1, 4
 	w, err := world.New(cfg, nil)
 	if err != nil {
 		t.Fatal(err)

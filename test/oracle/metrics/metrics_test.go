@@ -27,7 +27,7 @@ func startOurs(t *testing.T, members int) ours {
 	t.Helper()
 	cfg := config.Default()
 	cfg.Version = release.Version
-	cfg.Members, cfg.Preset = members, "etcd"
+	cfg.Members = members
 	w, err := world.New(cfg, nil)
 	if err != nil {
 		t.Fatal(err)

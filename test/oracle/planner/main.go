@@ -137,7 +137,7 @@ var published = [...]struct {
 func throughputs() {
 	for _, row := range published {
 		c := config.Default()
-		c.Preset, c.Clients = "etcd", 3
+		c.Clients = 3
 		l := script.Load{Clients: row.clients, KeySize: 8, ValSize: 256, Reads: row.reads, Serial: row.serial}
 		loads := []script.Load{l}
 		if row.all {

@@ -27,7 +27,7 @@ func startSimulatedTarget(t *testing.T, version string, round faults.Round) faul
 	seed := 1 + rand.IntN(1000)
 	t.Log("the seed is", seed)
 	cluster, err := live.StartSimulated(filepath.Join(programs("etcdscope"), "etcdscope"),
-		"version="+version, fmt.Sprint("seed=", seed), "tcp-backoff=true",
+		"version="+version, fmt.Sprint("seed=", seed),
 		"max-learners=4", fmt.Sprint("strict-reconfig-check=", round.Strict()))
 	must(t, err)
 	t.Cleanup(func() { must(t, cluster.Stop()) })

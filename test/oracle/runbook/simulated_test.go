@@ -23,7 +23,7 @@ type simulatedCluster struct {
 
 func newSimulatedCluster(t *testing.T, version string) *simulatedCluster {
 	t.Helper()
-	return beginSimulation(t, "preset=etcd version="+version+" initial-cluster="+initialCluster)
+	return beginSimulation(t, "version="+version+" initial-cluster="+initialCluster)
 }
 
 func beginSimulation(t *testing.T, settings string) *simulatedCluster {

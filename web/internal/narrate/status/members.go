@@ -60,6 +60,18 @@ func (s *Status) reachedBy(m *etcd.Member) (reached say.Hosts) {
 	return reached
 }
 
+// isReconnecting reports whether any two members have yet to hear from each other after a partition has healed.
+func (s *Status) isReconnecting() bool {
+	for _, from := range s.w.Members() {
+		for _, to := range s.w.Members() {
+			if _, awaits := s.w.AwaitsTCP(s.host(from), s.host(to)); awaits {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Reaches returns how many voters a member can exchange messages with, itself included.
 func (s *Status) Reaches(m *etcd.Member) int { return s.reachedBy(m).Len() }
 

@@ -131,7 +131,7 @@ func (s *Status) repairDatabase(r *repair) {
 		return
 	}
 	// Maintenance needs a quorum and every member, and when those are back is not known here.
-	r.isManual = r.isManual || len(r.commands) > 0 || s.Leader == 0
+	r.isManual = r.isManual || len(r.commands) > 0 || s.Leader == 0 || s.isReconnecting()
 	s.awaitStragglers(r)
 	s.stopLoads(r)
 	s.freeSpace(r, largest)

@@ -12,16 +12,16 @@ func (j *judge) backoff() []Finding {
 	for i := range j.w.Members() {
 		for k := range j.w.Members() {
 			from, to := sim.Member(i+1), sim.Member(k+1)
-			if until, awaits := j.w.AwaitsTCP(from, to); awaits && until > last.Until {
-				last = claim.Silenced{From: from, To: to, Until: until}
+			if until, awaits := j.w.AwaitsTCP(from, to); awaits && until-j.w.Now() > last.For {
+				last = claim.Silenced{From: from, To: to, For: until - j.w.Now()}
 			}
 		}
 	}
-	if last.Until <= j.w.Now() {
+	if last.For == 0 {
 		return nil
 	}
 
 	line := say.That(last, "The network works again, but %v can't reach %v yet", last.From, last.To).Warn().
-		With(say.That(last, "TCP doesn't know that the fault is over. It tries again in %v.", say.Span(last.Until-j.w.Now())))
+		With(say.That(last, "TCP doesn't know that the fault is over. It tries again in %v.", say.Span(last.For)))
 	return []Finding{{Line: line, isLatest: true}}
 }

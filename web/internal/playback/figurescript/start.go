@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/executor"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/steps"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/tr"
 	"github.com/etcdscope/etcdscope/web/internal/playback/player"
@@ -52,9 +53,23 @@ func (sc *Script) setupRunner(list []steps.Line, cfg config.Config) *steps.Runne
 		return steps.New(sc.Player.Run, list)
 	}
 	runner := steps.New(sc.Player.Run, append([]steps.Line{{Text: "clear"}}, list...))
-	runner.Wait(script.Do{Command: script.Campaign{Member: "n1"}}, script.RunUntil{Goal: script.UntilLeader},
-		script.Run{For: 2 * pace.ElectionTimeout(sc.Player.Run.World())})
+	election := []script.Statement{
+		script.Do{Command: script.Campaign{Member: "n1"}},
+		script.RunUntil{Goal: script.UntilLeader},
+	}
+	if settle := 2 * pace.ElectionTimeout(sc.Player.Run.World()); !hasLineDueBy(list, settle) {
+		election = append(election, script.Run{For: settle})
+	}
+	runner.Wait(election...)
 	return runner
+}
+
+// hasLineDueBy reports whether a line such as "at 1s crash n1" would come too late after an instant.
+func hasLineDueBy(list []steps.Line, instant sim.Time) bool {
+	return slices.ContainsFunc(list, func(l steps.Line) bool {
+		timed, isTimed := l.Statement.(script.At)
+		return isTimed && timed.At <= instant
+	})
 }
 
 // Rerun starts over if the setup depends on the control that has moved. With the rerun control, it also takes the

@@ -8,18 +8,18 @@ import (
 )
 
 func silenced(m *moment, c claim.Silenced) error {
-	if m.Network().Cut(c.From, c.To) || c.Until < m.Now() {
-		return fmt.Errorf("the link from %v to %v is cut, or %v has passed", c.From, c.To, c.Until)
+	if m.Network().Cut(c.From, c.To) {
+		return fmt.Errorf("the link from %v to %v is cut", c.From, c.To)
 	}
 
 	w := m.fork()
-	pass(w, c.Until-w.Now())
+	pass(w, c.For)
 	arrivals := 0
 	records(w, func(r *journal.Record) {
 		if r.Kind != journal.Received || r.Packet.Raft() == nil {
 			return
 		}
-		if p := r.Packet; p.From == c.From && p.To == c.To && p.Sent > m.Now() && p.Sent < c.Until {
+		if p := r.Packet; p.From == c.From && p.To == c.To && p.Sent > m.Now() && p.Sent < m.Now()+c.For {
 			arrivals++
 		}
 	})
