@@ -15,6 +15,7 @@ require (
 	github.com/andybalholm/brotli v1.4.0 // indirect
 	github.com/anishathalye/porcupine v1.3.1 // indirect
 	github.com/chai2010/gettext-go v1.0.3 // indirect
+	github.com/dchest/siphash v1.2.3 // indirect
 	github.com/evanw/esbuild v0.28.2 // indirect
 	github.com/go-json-experiment/json v0.0.0-20260213210345-44df1a37e875 // indirect
 	github.com/gofrs/flock v0.13.2 // indirect

@@ -30,7 +30,7 @@ func TestExitCodes(t *testing.T) {
 		{"a script that holds", fine, []string{"run", "-"}, ok, "ok: value a is 1", ""},
 		{"a script of another version", "# etcdscope 0.0.1\n" + fine, []string{"run", "-"}, ok, "ok: value a is 1",
 			"-: this script was written for model 0.0.1"},
-		{"flags behind the file", fine, []string{"run", "-", "-v"}, ok, "heartbeat to n1", ""},
+		{"flags behind the file", fine + "run 200ms\n", []string{"run", "-", "-v"}, ok, "heartbeat to n1", ""},
 		{"one host only", fine, []string{"run", "-only", "c1", "-"}, ok, "c1   succeeded", ""},
 		{"an expectation that fails", "expect leaders == 1\nexpect term == 1\n", []string{"run", "-"}, bad,
 			"FAILED, line 1: leaders is 0, expected == 1", "-:1:1: expect leaders == 1: leaders is 0, expected == 1"},

@@ -98,7 +98,8 @@ func lockDatabase(file string, shared bool) (*flock.Flock, error) {
 // openSQLite opens a file in one of SQLite's URI modes, such as "rw" or "rwc".
 func openSQLite(file, mode string, pragmas ...string) (*sql.DB, error) {
 	settings := url.Values{"mode": {mode}, "_pragma": append([]string{"busy_timeout(10000)"}, pragmas...)}
-	settings.Set("modeof", file)                               // The -wal and -journal files get the database's permissions.
+	// The -wal and -journal files get the database's permissions.
+	settings.Set("modeof", file)
 	query := strings.ReplaceAll(settings.Encode(), "+", "%20") // SQLite does not read + as a space.
 	db, err := sql.Open("sqlite3", fileURI(file)+"?"+query)
 	if err == nil {
