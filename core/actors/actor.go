@@ -2,6 +2,7 @@ package actors
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/informer"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -123,11 +124,19 @@ func (a *Actor) Start(now sim.Time, c *rest.Client, out *rest.Output) {
 	if a.cfg.Identity == "" {
 		a.begin(now, c, out)
 	} else {
-		elector := informer.NewElector(kinds[a.kind].lease, a.cfg.Identity, a.stream())
+		elector := informer.NewElector(kinds[a.kind].lease, a.identity(), a.stream())
 		a.elector = elector.In("kube-system")
 		a.elector.Start(now, c, out)
 	}
 	a.arm(now, out)
+}
+
+// identity is new for each process, so a restarted leader has to wait for its own former Lease to expire.
+func (a *Actor) identity() string {
+	if a.restarts == 0 {
+		return a.cfg.Identity
+	}
+	return a.cfg.Identity + "-" + strconv.Itoa(a.restarts)
 }
 
 // stream returns chance for a part.
