@@ -176,3 +176,14 @@ func TestAStoredCommandKeepsItsCertificates(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSingularEndpointFlagTakesNoAddress(t *testing.T) {
+	w := configured(t, plainCluster)
+	got := paste(t, w, "etcdctl --endpoint=localhost:2379 put a 1")
+	if got.exit != 1 || !strings.Contains(got.stderr, "unknown flag: --endpoint") {
+		t.Errorf("got %+v", got)
+	}
+	if got := paste(t, w, "etcdctl --endpoint n2 put a 1"); got.exit != 0 {
+		t.Errorf("with a member's name: got %+v", got)
+	}
+}

@@ -126,6 +126,11 @@ func (v *invocation) endpoints(f *Flags) {
 	list := v.List("endpoints")
 	if v.Changed("endpoint") {
 		list = []string{v.Text("endpoint")}
+		if strings.Contains(list[0], ":") { // Ours takes a member's name, so this is the common slip.
+			v.refuse(exitError, "unknown flag: --endpoint")
+			v.addNote("To give an address, use --endpoints")
+			return
+		}
 	} else if !v.Changed("endpoints") {
 		f.Endpoint = v.line.Local
 		return

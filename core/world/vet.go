@@ -167,6 +167,8 @@ func (r resolver) vetSchemes(list []destination, c *probe.Caller) *unsupported.E
 		what, advice := "TLS at ", name+" serves plain HTTP there. Use http:// and no certificates"
 		if !d.tls {
 			what, advice = "plain HTTP at ", name+" serves TLS there. Use https://"
+		} else if d.serves != hosts.Metrics {
+			advice = name + " takes https:// only with kubeadm's certificates. Use http:// and no certificates"
 		}
 		return &unsupported.Error{What: what + script.Word(d.text), Instead: r.orRestart(advice, list)}
 	}

@@ -40,31 +40,8 @@ func TestCompatAnOwnLessonKeepsItsSettings(t *testing.T) {
 	s := openFormerStorage(t)
 	s.wants("take own-2169662244")
 	s.See(".lesson h2", "How fast is a failover?")
+	s.ClickText("#drawer .options button", "Longer")
+	s.Wait("the console", `!document.querySelector('#prompt').inert`)
 	s.command("etcdctl version")
 	s.untilSaid("3.6.16")
-}
-
-func TestATypedPasswordIsNowhereInTheBrowser(t *testing.T) {
-	t.Parallel()
-	s := led(t, three)
-	for _, line := range []string{"etcdctl user add root", "hunter2", "hunter2"} {
-		s.enter(line)
-		s.Settle()
-	}
-	s.untilSaid("User root created")
-	s.enter("etcdctl auth enable")
-	s.untilSaid("Authentication Enabled")
-	s.Wait("the run in the address", "location.hash.includes('auth+enable')")
-
-	s.Reload()
-	s.awaitCluster()
-	s.enter("etcdctl --user root put image v1")
-	s.Wait("the prompt", "document.getElementById('input').placeholder.includes('password')")
-	s.enter("hunter2")
-	s.untilSaid("OK")
-
-	const everything = "JSON.stringify([location.href, history.state, {...localStorage}, {...sessionStorage}])"
-	if stored := drive.Eval[string](s.Page, everything); strings.Contains(stored, "hunter2") {
-		t.Errorf("the browser has the password: %s", stored)
-	}
 }

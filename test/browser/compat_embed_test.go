@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"cmp"
 	"encoding/json"
 	"testing"
 
@@ -17,7 +18,7 @@ func TestEmbedsBehaveAsRecorded(t *testing.T) {
 
 func checkEmbeds(t *testing.T, recording string) {
 	var recorded []struct {
-		Attributes json.RawMessage
+		Attributes map[string]string
 		Notes      []string
 	}
 	if err := json.Unmarshal([]byte(recording), &recorded); err != nil || len(recorded) < 2 {
@@ -25,7 +26,8 @@ func checkEmbeds(t *testing.T, recording string) {
 	}
 	p := openBare(t, "<script>"+compatFile(t, "../e9c03cfa/embed.js")+"</script>")
 	for _, r := range recorded {
-		notes := drive.Eval[[]string](p, "observe("+string(r.Attributes)+")")
+		attributes, _ := json.Marshal(withFormerDefaults(r.Attributes))
+		notes := drive.Eval[[]string](p, "observe("+string(attributes)+")")
 		if len(notes) != len(r.Notes) {
 			t.Errorf("%s: %d notes, want %d", r.Attributes, len(notes), len(r.Notes))
 			continue
@@ -36,4 +38,12 @@ func checkEmbeds(t *testing.T, recording string) {
 			}
 		}
 	}
+}
+
+// withFormerDefaults takes the changelog's upgrade step. A link needs none.
+func withFormerDefaults(attributes map[string]string) map[string]string {
+	if attributes["run"] == "" {
+		attributes["script"] = cmp.Or(attributes["script"], "config") + " preset=article version=3.6 tcp-backoff=false"
+	}
+	return attributes
 }

@@ -30,7 +30,7 @@ func (q *Quorum) KubernetesFrozen() say.Line {
 	}
 	frozen := claim.All{q.isLost(), claim.KubectlFails{Arguments: "get pods"}}
 	return say.That(frozen, "etcd has no quorum, so nothing can change, and kubectl get fails too.").Bad().
-		With(podsKeepRunning(frozen)).With(say.That(frozen, "Real controllers soon lose their Leases and exit."))
+		With(podsKeepRunning(frozen)).With(say.That(frozen, "Elected controllers soon lose their Leases and exit."))
 }
 
 // KubernetesGone is for a cluster without a quorum, whose API server is down or paused as well.

@@ -43,7 +43,8 @@ func (j *judge) reconnecting() say.Line {
 
 // lingeringAlert is for an alert that the header shows beside a cluster that has recovered from an outage.
 func (j *judge) lingeringAlert() say.Line {
-	if len(j.outages(max(j.experiment.Began, j.since))) == 0 {
+	isWhole := j.now.Connected == j.now.Voters // Otherwise the alert's cause may still hold.
+	if !isWhole || len(j.outages(max(j.experiment.Began, j.since))) == 0 {
 		return say.Line{}
 	}
 	for _, a := range j.w.Observer().Alerts(j.w.Now(), j.w.Members()) {

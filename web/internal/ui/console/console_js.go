@@ -108,6 +108,7 @@ func (c *Console) SetRunning(running, wantsPassword bool) {
 	if running != c.running || wantsPassword != c.wantsPassword {
 		c.running = running
 		c.wantsPassword = wantsPassword
+		c.input.ToggleClass("masked", wantsPassword)
 		c.showHint()
 	}
 }
