@@ -50,8 +50,9 @@ func (j *judge) lingeringAlert() say.Line {
 	for _, a := range j.w.Observer().Alerts(j.w.Now(), j.w.Members()) {
 		if a.Firing {
 			firing := claim.AlertActive{Name: a.Name, Member: a.Member, Firing: true, Due: a.Since + a.For}
+			recovered := claim.All{firing, claim.Is(j.now.Leader, claim.Connected, j.now.Voters)}
 			return say.That(firing, "The alert %s is still firing", a.Name).Plain().
-				With(say.That(firing, "Prometheus looks at past samples, so an alert can outlast its cause by minutes."))
+				With(say.That(recovered, "Prometheus looks at past samples, so an alert can outlast its cause by minutes."))
 		}
 	}
 	return say.Line{}
