@@ -2,6 +2,7 @@ package browser
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -40,8 +41,11 @@ func TestCompatAnOwnLessonKeepsItsSettings(t *testing.T) {
 	s := openFormerStorage(t)
 	s.wants("take own-2169662244")
 	s.See(".lesson h2", "How fast is a failover?")
-	s.ClickText("#drawer .options button", "Longer")
-	s.Wait("the console", `!document.querySelector('#prompt').inert`)
-	s.command("etcdctl version")
-	s.untilSaid("3.6.16")
+	s.ClickText(".options button", "Less than a second")
+	s.ClickText(primaryButton+":not([aria-disabled])", "Find out")
+	s.ClickText(primaryButton, "Crash n1")
+	s.See(".lesson .result", "It took")
+	if result := s.Text(".lesson .result"); !regexp.MustCompile(`It took \d{3} ms`).MatchString(result) {
+		t.Errorf("the lesson says %q", result)
+	}
 }
