@@ -1,7 +1,8 @@
 // Package guidesamples turns the guide's Go samples into programs, so that tests run the text that readers copy.
 //
 // A sample is a few functions. Its driver, a file in test/oracle/live/testdata/guide, has the imports and a main
-// function that calls them. The tests that run the programs are in test/oracle/live/guide_test.go.
+// function that calls them. It does not compile without the sample, so its name ends in .go.in. The tests that run the
+// programs are in test/oracle/live/guide_test.go.
 package guidesamples
 
 import (
@@ -40,7 +41,7 @@ func Find(repository fs.FS, language string) (samples []Sample, err error) {
 
 // Program returns the source of a main package that runs the sample.
 func (s Sample) Program(repository fs.FS) (string, error) {
-	driver, err := fs.ReadFile(repository, "test/oracle/live/testdata/guide/"+s.Name+".go")
+	driver, err := fs.ReadFile(repository, "test/oracle/live/testdata/guide/"+s.Name+".go.in")
 	if err != nil {
 		return "", fmt.Errorf("no test runs this sample of %s, because it has no driver: %w", s.Page, err)
 	}
