@@ -39,10 +39,10 @@ var Presets = []Preset{
 			{PPM: 990_000, At: 4_000}, {PPM: 1_000_000, At: 10_000}},
 	},
 	{
-		// The article: elections in 150–300 ms, a write of 5 + 10 + 5 + 5 ms with a p99 of 100 ms, which here is the disk's,
-		// and about 5,000 writes a second at the most, since a disk of so many operations a second takes each entry of a
-		// batch. etcd wants an election timeout of at least five heartbeats, hence 30 ms. What it promises is measured by
-		// etcdscope article.
+		// These are the source article's numbers, which `etcdscope article` measures. Elections take 150–300 ms.
+		// A write takes 5 + 10 + 5 + 5 ms, and the disk accounts for its p99 of 100 ms.
+		// Each entry costs one disk operation, which limits throughput to about 5,000 writes a second.
+		// The heartbeat is 30 ms, because etcd requires an election timeout of at least five heartbeats.
 		Name: "article",
 		Text: msg.Mark("short timeouts, so things happen quickly: elections in 150–300 ms, writes in about 25 ms"),
 		Tick: 30 * sim.Millisecond, ElectionTicks: 5, ApplyCost: 20, WriteCost: 170, DiskRate: 100,
@@ -68,7 +68,7 @@ var Presets = []Preset{
 			{PPM: 1_000_000, At: 12_000}},
 	},
 	{
-		// A disk that others use too. While it syncs, etcd's loop stands still; see core/etcd.
+		// This disk is shared with other programs. etcd's Raft loop stalls during each fsync; see core/etcd.
 		Name: "slow-disk", Text: msg.Mark("etcd's defaults on an overloaded disk: fsync takes 60 ms, occasionally a second"),
 		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},

@@ -73,7 +73,7 @@ func createPrivate(file string) error {
 // makePrivate corrects a database that already existed, and the -shm file, whose mode the driver cannot be told.
 func makePrivate(file string) {
 	for _, suffix := range sidecars {
-		_ = os.Chmod(file+suffix, 0o600) // A volume may have no modes, or another owner who has chosen them.
+		_ = os.Chmod(file+suffix, 0o600) // Some volumes have no permissions, or belong to another user.
 	}
 }
 
